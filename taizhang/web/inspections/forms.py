@@ -1,20 +1,25 @@
 """Forms of a plan of visits, and of a visit."""
 
 from collections.abc import Iterable
+from datetime import date
 from typing import Any
+from uuid import UUID
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from taizhang.core.reasons import GENERAL_REASON
-from taizhang.domain.inspections.models import Round
+from taizhang.domain.inspections.models import Plan, Round
 from taizhang.domain.inspections.texts import MAX_LENGTHS
 from taizhang.domain.inspections.visits.actions.visits import NAME_SEPARATOR
+from taizhang.domain.inspections.visits.queries import find_office_people
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.orgs.queries import distinct_names
+from taizhang.kernel.errors import Refused
+from taizhang.web.inspections.teams import TEAM, Staff, build_picker
 from taizhang.web.orgs.forms import OrganizationField, PersonField
 from taizhang.web.ui.forms import DayField, build_input_field
+from taizhang.web.ui.http import refusal_sentence
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -58,7 +63,10 @@ class VisitForm(forms.Form):
         label=_("Organisations to visit"), help_text=_("Enter the code, name or pinyin initials.")
     )
     visits_on = DayField(label=_("Day"))
-    people = forms.MultipleChoiceField(label=_("Who comes"), required=False, widget=forms.CheckboxSelectMultiple)
+    people = forms.MultipleChoiceField(label=_("Who comes"), required=False)  # Earlier pages sent identifiers.
+    team = forms.CharField(
+        label=_("Who comes"), required=False, help_text=_("Enter a name, pinyin or initials. The first person leads.")
+    )
     visitors = forms.CharField(
         label=_("Who else comes"),
         max_length=MAX_LENGTHS["visitors"],
@@ -67,19 +75,27 @@ class VisitForm(forms.Form):
     )
     purpose = forms.CharField(label=_("What for"), max_length=MAX_LENGTHS["purpose"])
 
-    def __init__(self, data: Any, initial: dict[str, Any], rounds: Iterable[Round], people: Iterable[Person]) -> None:
+    def __init__(self, data: Any, initial: dict[str, Any], rounds: Iterable[Round], plan: Plan, on: date) -> None:
         super().__init__(data, initial=initial)
         offered = [(str(each.pk), f"{each.title} · {each.get_kind_display()}") for each in rounds]
         self.fields["round"].choices = [("", _("by itself")), *offered]  # type: ignore[attr-defined]
-        self.offered = {str(person.pk): person for person in people}
-        self.fields["people"].choices = list(distinct_names(self.offered.values()).items())  # type: ignore[attr-defined]
+        self.staff = Staff(find_office_people(plan.organization_id, on))
+        self.fields["people"].choices = list(self.staff.names.items())  # type: ignore[attr-defined]
+        self.fields[TEAM].widget = build_picker(plan.pk, on)
+
+    def clean_team(self) -> list[UUID]:
+        """Return the people who were picked."""
+        try:
+            return self.staff.read(self.cleaned_data[TEAM]) or list(map(UUID, self.cleaned_data.get("people", ())))
+        except Refused as refusal:
+            raise forms.ValidationError(refusal_sentence(refusal)) from None
 
     def clean_visitors(self) -> str:
-        """Return those who were ticked and those who were typed as one text."""
-        names = [self.offered[key].name for key in self.cleaned_data.get("people", ())]
+        """Return those who were picked and those who were typed as one text."""
+        names = [self.staff.people[key].name for key in self.cleaned_data.get(TEAM, ())]
         visitors = NAME_SEPARATOR.join(filter(None, [*names, self.cleaned_data["visitors"]]))
-        if not visitors:
-            raise forms.ValidationError(_("Tick or enter the people who will come."))
+        if not visitors and TEAM not in self.errors:
+            raise forms.ValidationError(_("Choose or enter the people who will come."))
         return visitors
 
 

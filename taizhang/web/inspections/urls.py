@@ -20,6 +20,7 @@ urlpatterns = [
         "visits/plans/<uuid:key>/widenings/<uuid:widening>/undoing/", plans.scope_extension_withdrawal, name="undoing"
     ),
     path("visits/plans/<uuid:key>/visits/", visits.new_visit, name="arranging"),
+    path("visits/plans/<uuid:key>/staff/", visits.staff_choices, name="staff"),
     path("visits/plans/<uuid:key>/inspectors/", inspectors.inspector_list, name="inspectors"),
     path("visits/plans/<uuid:key>/inspectors/<uuid:inspector>/release/", inspectors.inspector_removal, name="release"),
     path("visits/plans/<uuid:key>/inspectors/<uuid:inspector>/return/", inspectors.inspector_return, name="return"),

@@ -192,10 +192,9 @@ def comment(there: World) -> Scene:
 @scene("inspections:assignment")
 def assignment(there: World) -> Scene:
     visit = inspections.visit(there.cast.first)
-    people = [inspections.inspector().person for _person in range(4)]
-    keys = [str(person.pk) for person in sorted(people, key=lambda person: person.sort_key)]  # as they are offered
+    people = [inspections.inspector().person for _person in range(3)]
     page = reverse("inspections:visit", args=[visit.pk])
-    return Scene(there.account(OFFICER), page, "leads", tuple(keys[1:]), always={"goes": keys})
+    return Scene(there.account(OFFICER), page, "team", tuple(person.name for person in people))
 
 
 @scene("inspections:observing")

@@ -27,15 +27,17 @@ def test_a_visit_proposes_its_planner_and_the_subject_of_the_plan(town):
     plan = inspections.plan(town.street)
     page = read(browser, "/visits/new/")
     assert f'type="radio" name="organization" value="{town.first.code}"' in page
-    assert re.search(f'name="people" value="{me.pk}"[^>]* checked', page)
+    assert f'name="team" value="{me.name}"' in page
     assert f'name="purpose" value="{plan.subject}"' in page
     assert f'value="{town.first.code}" selected' in read(browser, f"/visits/new/?organization={town.first.code}")
 
     address = f"/visits/plans/{plan.pk}/visits/"
     form = {"id": uuid7(), "organization": town.first.code, "visits_on": "2018-09-20", "purpose": "查看"}
-    assert "请勾选或填写督查人员" in browser.post(address, form).content.decode()
+    assert "请选择或填写督查人员" in browser.post(address, form).content.decode()
     assert browser.post(address, form | {"people": [town.secretary.person_id]}).status_code == 422
-    browser.post(address, form | {"people": [me.pk], "visitors": "一名社区干部"})
+    assert browser.post(address, form | {"team": town.secretary.person.name}).status_code == 422
+    browser.post(address, form | {"team": f"{me.name}、", "visitors": "一名社区干部"})
+    assert Visit.objects.get().assignments.get().person == me
     assert Visit.objects.get().visitors == f"{me.name}、一名社区干部"
 
 
@@ -54,8 +56,10 @@ def test_staff_are_chosen_on_the_page_of_a_visit_without_being_listed_first(town
     officer = town.street_officer.person
     checklist = reverse("inspections:observing", args=[visit.pk])
     assert browser.get(checklist).status_code == 404
-    assert f'name="goes" value="{officer.pk}"' in read(browser, f"/visits/{visit.pk}/")
-    browser.post(reverse("inspections:assignment", args=[visit.pk]), {"goes": [officer.pk], "leads": officer.pk})
+    assert f'name="team" value="{listed.person.name}"' in read(browser, f"/visits/{visit.pk}/")
+    offered = browser.get(reverse("inspections:staff", args=[visit.plan_id]), {"q": officer.name}).text
+    assert re.findall('<button[^>]* value="(.*?)"', offered) == [officer.name]
+    browser.post(reverse("inspections:assignment", args=[visit.pk]), {"team": officer.name})
     assert browser.get(checklist).status_code == 200
     assert Visit.objects.get().visitors == f"{officer.name}、一名社区干部"
     assert Inspector.objects.get() == listed  # The list from which inspectors are drawn is unchanged.

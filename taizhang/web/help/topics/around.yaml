@@ -91,7 +91,7 @@
     en: Each office has one inspection plan a year, and anything else it wants to check goes into that plan. Without a plan, there can be no visits. The branch sees a visit as soon as it is planned. If the date is too close to another visit, you cannot choose it, and the page tells you who you could go with.
   steps:
     - {zh: "党建办在[/visits/]的“{Annual plans}”中打开计划，点击“{Inspectors}”，将参加督查的人员列入名单。", en: "In an office, open the plan under “{Annual plans}” in [/visits/], press “{Inspectors}” and add the people who will take part in visits."}
-    - {zh: "在督查页面勾选人员、指定带队人，点击“{Send them}”；不得督查本人所在或任职的党组织。", en: "On the page of the visit, tick the people who will go, choose who leads and press “{Send them}”. Nobody can inspect an organisation that they belong to or hold a post in."}
+    - {zh: "在督查页面输入姓名或拼音选择人员，排在第一位的带队，点击“{Send them}”；不得督查本人所在或任职的党组织。", en: "On the page of the visit, pick the people who will go by name or pinyin, the leader first, and press “{Send them}”. Nobody can inspect an organisation that they belong to or hold a post in."}
 
 - code: findings
   pages: [/findings/, /letters/]
@@ -122,7 +122,7 @@
   posts: [office, district_office]
   question: {zh: "现场没有信号时如何填写督查记录？", en: "How do I fill in an inspection in a village with no signal?"}
   answer:
-    zh: 安排督查时勾选或事后选派的督查人员，出发前用手机打开[/visits/]，点击“{On-site inspection}”按钮，此后无信号也可填写、拍照和签名。恢复信号后自动发送并显示结果，未被接收的可重发。照片和签名均非必需。网址不以https开头的，途中请勿关闭页面。
+    zh: 安排督查时选定或事后选派的督查人员，出发前用手机打开[/visits/]，点击“{On-site inspection}”按钮，此后无信号也可填写、拍照和签名。恢复信号后自动发送并显示结果，未被接收的可重发。照片和签名均非必需。网址不以https开头的，途中请勿关闭页面。
     en: If you are sent on a visit, press “{On-site inspection}” in [/visits/] on your phone before you leave. You can then fill it in, take photos and sign without a signal. Everything is saved on the phone and sent when there is a signal. Each item shows whether it has arrived, or why it was refused, and can be sent again. Photos and signatures are optional. Without https, keep the page open.
 
 - code: draws

@@ -35,13 +35,12 @@ from taizhang.domain.inspections.visits.recounts import sum_recounts
 from taizhang.domain.inspections.visits.rules import (
     DayConflicts,
     DayRequest,
-    find_barred_inspectors,
     find_day_conflicts,
 )
 from taizhang.domain.orgs.calendar import load_calendar
-from taizhang.domain.orgs.models import Organization, Person, Placement
+from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.orgs.queries import distinct_names
+from taizhang.domain.orgs.spelling import plain_words
 from taizhang.domain.records.evidence import served
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -59,29 +58,19 @@ from taizhang.web.inspections.lookups import (
     find_reportable_visit,
     find_visit,
 )
-from taizhang.web.orgs.lookups import find_organization_in_reach
+from taizhang.web.inspections.teams import TEAM, Staff, build_picker, load_team
+from taizhang.web.orgs.lookups import OFFERED, find_organization_in_reach
 from taizhang.web.ui.editing import Edit, edits, render_conflicts
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import file_response, refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
-from taizhang.web.ui.merging import Members, Value, build_data
-from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.merging import Value, build_data
+from taizhang.web.ui.pages import PageRequest, page, read_day, render_page, within
 from taizhang.web.ui.shortcuts import catch_refusal
 
 UNDO_REASON = "taken-back"  # in the address of the undo button
-FORM_FIELDS = ("round", "organization", "visits_on", "visitors", "purpose")
-
-
-@dataclass(frozen=True, slots=True)
-class Candidate:
-    """A possible inspector: whether assigned, whether leading, and whether barred from this visit."""
-
-    person: Person
-    name: str  # distinct from the others
-    goes: bool
-    leads: bool
-    bound: bool
+FORM_FIELDS = ("round", "organization", "visits_on", TEAM, "visitors", "purpose")
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,17 +96,17 @@ class DayOutlook:
     said: str = ""
 
 
-def find_candidates(visit: Visit) -> Sequence[Candidate]:
-    """Find those whom the office may send on the day of the visit, and those already assigned; four queries."""
-    going = {each.person_id: each for each in visit.assignments.select_related("person")}
-    people = {key: assignment.person for key, assignment in going.items()}
-    people |= {person.pk: person for person in find_office_people(visit.plan.organization_id, visit.visits_on)}
-    tied = find_barred_inspectors(visit, people)
-    names = distinct_names(people.values())
-    return [
-        Candidate(person, names[key], key in going, key in going and going[key].leads, key in tied)
-        for key, person in people.items()
-    ]
+@page(PLAN)
+def staff_choices(request: PageRequest, key: UUID) -> HttpResponse:
+    """Offer the people whom the office of a plan may send on `?day=`, as far as they fit the text `?q=`."""
+    plan = find_own_plan(request, key)
+    people = find_office_people(plan.organization_id, read_day(request.GET.get("day", ""), request.today))
+    staff = Staff(people)
+    words = plain_words(request.GET.get("q", ""))
+    offered = [(staff.names[person.pk], "") for person in people if all(word in person.search for word in words)]
+    request.no_store = True
+    context = {"offered": offered[:OFFERED], "has_more": len(offered) > OFFERED}
+    return render_page(request, "registers/choices.html", context)
 
 
 @page(PLAN, methods=("POST",))
@@ -125,11 +114,12 @@ def find_candidates(visit: Visit) -> Sequence[Candidate]:
 def assignment(request: PageRequest, key: UUID) -> HttpResponse:
     """Say who goes, and who leads."""
     visit = find_own_visit(request, key)
-    edit = _edit_assignment(request, visit, find_candidates(visit))
+    staff, team = load_team(visit)
+    edit = _edit_assignment(request, visit, team)
     if edit.conflicts:
         return render_conflicts(request, edit)
-    chosen, leads = (list(read_identifiers(edit.data.getlist(name))) for name in ("goes", "leads"))
-    assign_inspectors(visit=visit, people=[*(lead for lead in leads if lead in chosen), *chosen], by=request.by)
+    people = staff.read(str(edit.data[TEAM])) if TEAM in request.POST else _read_ticked(request)
+    assign_inspectors(visit=visit, people=people, by=request.by)
     show_message(request, gettext("The inspectors have been confirmed."))
     return see_other(reverse("inspections:visit", args=[visit.pk]))
 
@@ -205,7 +195,7 @@ def visit(request: PageRequest, key: UUID) -> HttpResponse:
     names = office_names([found.plan.organization_id, found.organization_id], request.on)
     is_own = found.is_own and request.on == request.today
     state = state_of(found, request.today)
-    pool = find_candidates(found) if is_own and state in ("coming", "missing") else None
+    staff, team = load_team(found) if is_own and state in ("coming", "missing") else (None, "")
     context = {
         "visit": found,
         "office": names[found.plan.organization_id],
@@ -215,8 +205,10 @@ def visit(request: PageRequest, key: UUID) -> HttpResponse:
         "recounted": sum_recounts(found.recounts.standing()),
         "cancellations": list(found.cancellations.all()),
         "may_change": is_own and (found.visits_on >= request.today or state == "missing"),
-        "pool": pool,
-        "edit": _edit_assignment(request, found, pool or ()),
+        "staff": staff,
+        "team": team,
+        "picker": build_picker(found.plan_id, found.visits_on).attrs,
+        "edit": _edit_assignment(request, found, team),
         "result": build_result(request, found, state, is_own=is_own),
         "found": find_visit_findings(request, found),
         "words": web_labels,
@@ -285,33 +277,33 @@ def new_visit(request: PageRequest, key: UUID) -> HttpResponse:
 def _build_visit_form(request: PageRequest, plan: Plan) -> VisitForm:
     """Build the form of a visit; it proposes that the user goes, for the subject of the plan."""
     initial: dict[str, Any] = {name: request.GET[name] for name in FORM_FIELDS if request.GET.get(name)}
-    initial["people"] = request.GET.getlist("people") if "purpose" in request.GET else [request.account.person_id]
     initial = {"id": uuid7(), "purpose": plan.subject[: MAX_LENGTHS["purpose"]], **initial}
     rounds = plan.rounds.exclude(kind=RoundKind.RANDOM).filter(last_on__gte=request.today)
-    form = VisitForm(request.POST or None, initial, rounds, find_office_people(plan.organization_id, request.today))
+    form = VisitForm(request.POST or None, initial, rounds, plan, request.today)
+    proposed = (
+        read_identifiers(request.GET.getlist("people")) if "purpose" in request.GET else [request.account.person_id]
+    )
+    form.initial.setdefault(TEAM, form.staff.write(proposed))
     path = placement(plan.organization_id, request.today).path
     offer_organizations(form, within(request, Placement.objects.under(path).exclude(path=path), PLAN))
     return form
 
 
-def _edit_assignment(request: PageRequest, visit: Visit, pool: Sequence[Candidate]) -> Edit:
-    """Merge who goes by person; while nobody leads, the list shows its first name."""
-    free = {str(candidate.person.pk): candidate for candidate in pool if not candidate.bound}
-    names = {key: candidate.name for key, candidate in free.items()}
-    stored = {
-        "goes": [key for key, candidate in free.items() if candidate.goes],
-        "leads": next((key for key, candidate in free.items() if candidate.leads), next(iter(free), "")),
-    }
-    inputs = [Members("goes", gettext("Inspectors"), names), Value("leads", gettext("Who leads"), names)]
-    return Edit(request, inputs, build_data(stored), request.POST or None, visit)
+def _edit_assignment(request: PageRequest, visit: Visit, team: str) -> Edit:
+    return Edit(request, [Value(TEAM, gettext("Inspectors"))], build_data({TEAM: team}), request.POST or None, visit)
+
+
+def _read_ticked(request: PageRequest) -> list[UUID]:
+    """Read the identifiers that earlier pages sent, the leader's first."""
+    chosen, leads = (list(read_identifiers(request.POST.getlist(name))) for name in ("goes", "leads"))
+    return [*(lead for lead in leads if lead in chosen), *chosen]
 
 
 def _plan_from_form(request: PageRequest, plan: Plan, form_data: dict[str, Any]) -> Visit:
     of = find_organization_in_reach(request, form_data["organization"], PLAN)
     round = plan.rounds.get(pk=form_data["round"]) if form_data["round"] else None
     entry = VisitEntry(of, form_data["visits_on"], form_data["visitors"], form_data["purpose"], form_data["id"], round)
-    inspectors = [UUID(key) for key in form_data["people"]]
-    return plan_visit(plan=plan, entry=replace(entry, inspectors=inspectors), by=request.by)
+    return plan_visit(plan=plan, entry=replace(entry, inspectors=form_data[TEAM]), by=request.by)
 
 
 def _build_outlook(request: PageRequest, plan: Plan) -> DayOutlook | None:

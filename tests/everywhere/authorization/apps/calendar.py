@@ -124,7 +124,14 @@ rows("visits.view", "inspections:visits", "inspections:plans")
 rows("visits.view", "inspections:plan", keys=plan)
 rows("visits.view", "inspections:visit", keys=visit)
 rows("visits.plan", "inspections:new_plan", "inspections:new_visit")
-rows("visits.plan", "inspections:withdrawal", "inspections:widening", "inspections:arranging", keys=plan)
+rows(
+    "visits.plan",
+    "inspections:withdrawal",
+    "inspections:widening",
+    "inspections:arranging",
+    "inspections:staff",
+    keys=plan,
+)
 rows("visits.plan", "inspections:inspectors", keys=plan)
 rows("visits.plan", "inspections:release", "inspections:return", keys=inspector)
 rows("visits.plan", "inspections:undoing", keys=widening)
