@@ -19,6 +19,7 @@ from django.utils import timezone
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
+from taizhang.core.deferred import collect_deferred, set_deferred_aside
 from taizhang.core.models import AuditEntry
 from taizhang.core.planner import discard_outdated_plans
 from taizhang.core.tracking import Changes, track_changes
@@ -98,9 +99,10 @@ def run_action(function: Callable[P, R], /, *args: P.args, **values: P.kwargs) -
     token = _pending.set(notes)
     try:
         with transaction.atomic():
-            with track_changes() as changes:
-                result = function(*args, **values)
-            action_finishing.send(sender=None, changes=changes, notes=notes)
+            with collect_deferred():
+                with track_changes() as changes:
+                    result = function(*args, **values)
+                action_finishing.send(sender=None, changes=changes, notes=notes)
             _finish(notes, changes)
         return result
     finally:
@@ -112,7 +114,7 @@ def attempt() -> Iterator[None]:
     """Do something as one act, and take it back with its notes, whatever surrounds it."""
     token = _pending.set([])
     try:
-        with transaction.atomic():
+        with transaction.atomic(), set_deferred_aside():
             yield
             transaction.set_rollback(True)
     finally:

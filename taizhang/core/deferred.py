@@ -1,0 +1,52 @@
+"""Put off work until an action has done everything else, so that it is done once for all that the action changed."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import Any, TypeVar
+
+from django.db import connection
+
+Item = TypeVar("Item")
+Handler = Callable[[list[Any]], None]
+
+_deferred: ContextVar[list[tuple[Handler, Any]] | None] = ContextVar("deferred work", default=None)
+
+
+def defer(handler: Callable[[list[Item]], None], items: Iterable[Item]) -> None:
+    """Pass items to a handler later, together with all others that it gets meanwhile; only inside an action."""
+    deferred = _deferred.get()
+    if deferred is None:
+        raise RuntimeError("Work was deferred outside an action.")
+    deferred.extend((handler, item) for item in items)
+
+
+@contextmanager
+def collect_deferred() -> Iterator[None]:
+    """Call the handlers when the outermost such block ends, unless its work is rolled back.
+
+    Every action is such a block. A form that calls several actions puts one around them, inside its transaction.
+    """
+    outer = _deferred.get()
+    with set_deferred_aside() as deferred:
+        yield
+    if outer is not None:
+        outer.extend(deferred)
+    elif not connection.needs_rollback:
+        items = defaultdict[Handler, list[Any]](list)
+        for handler, item in deferred:
+            items[handler].append(item)
+        for handler, own in items.items():
+            handler(own)
+
+
+@contextmanager
+def set_deferred_aside() -> Iterator[list[tuple[Handler, Any]]]:
+    """Collect what is deferred meanwhile, without doing it."""
+    deferred: list[tuple[Handler, Any]] = []
+    token = _deferred.set(deferred)
+    try:
+        yield deferred
+    finally:
+        _deferred.reset(token)
