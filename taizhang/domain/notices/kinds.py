@@ -4,6 +4,8 @@ from dataclasses import dataclass
 from enum import StrEnum
 from uuid import UUID
 
+TEXT = "bilingual_text"  # the value of a notice that has its own words, which replace the sentence of its kind
+
 
 class Kind(StrEnum):
     """What a notice is about."""
@@ -113,6 +115,8 @@ class Kind(StrEnum):
     ENTRY_CONFIRMED = "entry-confirmed"
     ENTRY_RECORDED = "entry-recorded"
     ENTRY_ARRIVED = "entry-arrived"
+    ENTRY_ASSIGNED = "entry-assigned"
+    ENTRY_CORRECTED = "entry-corrected"
     ENTRY_REMOVED = "entry-removed"
     ENTRIES_CHANGED = "entries-changed"
     MEETING_CHANGED = "meeting-changed"

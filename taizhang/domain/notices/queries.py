@@ -10,9 +10,11 @@ from django.utils import translation
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
+from taizhang.core.language import localized
 from taizhang.core.statements import Statement
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
+from taizhang.domain.notices.kinds import TEXT
 from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet
 from taizhang.domain.notices.wording import find_rule
 from taizhang.kernel.errors import N_, Refused, Word
@@ -58,6 +60,8 @@ def mark_unread(*, person_id: UUID, read_at: datetime) -> int:
 
 def write_sentence(notice: Notice) -> str:
     """Write the sentence of a notice."""
+    if TEXT in notice.values:
+        return localized(**notice.values[TEXT])
     rule = find_rule(notice.kind)
     sentence = rule.with_reason if rule.with_reason and "because" in notice.values else rule.sentence
     return fill_text(sentence, {**notice.values, "about": notice.about_label})

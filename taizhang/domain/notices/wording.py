@@ -280,6 +280,8 @@ RULES: Mapping[Kind, Rule] = {
         with_reason=N_("{name} recorded “{about}”: {because}"),
     ),
     Kind.ENTRY_ARRIVED: Rule(N_("Entry taken over"), N_("Your organisation now continues “{about}”.")),
+    Kind.ENTRY_ASSIGNED: Rule(N_("Entry assigned"), N_("Your organisation now continues “{about}”.")),
+    Kind.ENTRY_CORRECTED: Rule(N_("Entry changed"), N_("{name} changed “{about}”.")),
     Kind.ENTRY_REMOVED: Rule(N_("Removed from a register"), N_("{name} removed “{about}”.")),
     Kind.ENTRIES_CHANGED: Rule(
         N_("Register updated"), N_("{name} made {count} changes in “{about}” that concern your organisation.")

@@ -61,6 +61,10 @@ class Procedure:
         """Return the last possible step for each kind of organisation that may not go all the way."""
         return definition.last_steps
 
+    def map_refusals(self, definition: RegisterDefinition) -> Mapping[str, StepDefinition]:
+        """Return the codes of the closing steps that record a refusal, each with the step that it refuses."""
+        return {step.if_returned: step for step in definition.steps.values() if step.if_returned}
+
     def list_extra_turns(self, states: Sequence[EntryState], on: date) -> Iterable[ExtraTurn]:
         """List what entries wait for beside their steps and logs."""
         return ()

@@ -1,4 +1,4 @@
-"""Receive signals: protect the duties of deadlines, and compare the meetings of steps with false records."""
+"""Receive signals: protect the duties of deadlines, tell of corrections, and compare meetings with false records."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -11,7 +11,9 @@ from taizhang.domain.duties.signals import duty_closing
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.signals import false_records_changed
 from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
-from taizhang.domain.registers.models import Deadline
+from taizhang.domain.registers.models import Correction, Deadline
+from taizhang.domain.registers.signals import entries_corrected
+from taizhang.domain.registers.turns.corrections import notify_corrected
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -22,6 +24,12 @@ def refuse_closing_deadline(duty: Duty, **more: Any) -> None:
         raise Refused(
             N_("This duty is met by a step in a register."), N_("Take the step there."), code="duties.register"
         )
+
+
+@receiver(entries_corrected, dispatch_uid="taizhang.news-of-corrections")
+def tell_of_corrections(corrections: Sequence[Correction], by: Actor, **more: Any) -> None:
+    """Tell those to whom a correction gives work, from whom it takes work, or whom it leaves less time."""
+    notify_corrected(corrections, by)
 
 
 @receiver(false_records_changed, dispatch_uid="taizhang.false-meetings-of-steps")

@@ -20,9 +20,9 @@ from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
 from taizhang.domain.registers.actions.effects.submissions import submit_step
 from taizhang.domain.registers.actions.steps.steps import lapse_step
 from taizhang.domain.registers.calculation.states import load_states
-from taizhang.domain.registers.models import Entry, LogRow, StepTaken, Turn
+from taizhang.domain.registers.models import Correction, Entry, LogRow, StepTaken, Turn, TurnKind
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
-from taizhang.domain.registers.turns.filters import RETURNS
+from taizhang.domain.registers.turns.filters import RETURNS, is_due
 from taizhang.domain.reviews.actions.transitions import apply_moves
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel import trees
@@ -30,7 +30,15 @@ from taizhang.kernel.errors import N_
 from taizhang.kernel.workflow import Move, State
 
 OF_REMOVALS = (Kind.ENTRY_REMOVED, Kind.STEP_UNDONE)
-OF_IMPORTS = (*OF_REMOVALS, Kind.ENTRY_RECORDED, Kind.ENTRIES_CHANGED, Kind.STEP_REOPENED, Kind.TO_CONFIRM)
+OF_CORRECTIONS = (Kind.ENTRY_ASSIGNED, Kind.ENTRY_CORRECTED)
+OF_IMPORTS = (
+    *OF_REMOVALS,
+    *OF_CORRECTIONS,
+    Kind.ENTRY_RECORDED,
+    Kind.ENTRIES_CHANGED,
+    Kind.STEP_REOPENED,
+    Kind.TO_CONFIRM,
+)
 
 
 @receiver([tree_changed, day_begun])
@@ -80,7 +88,7 @@ def restore_reviews_and_notices(by: Actor, **_signal: Any) -> None:
     notices = Notice.objects.filter(link__startswith="/registers/", kind__in=OF_IMPORTS)
     for model in (Entry, StepTaken, LogRow):
         notices.filter(is_about(model.objects.filter(removed_at=None)), kind__in=OF_REMOVALS).delete()
-    notices.filter(*(~is_about(model.objects.all()) for model in (Entry, StepTaken, LogRow))).delete()
+    notices.filter(*(~is_about(model.objects.all()) for model in (Entry, StepTaken, LogRow, Correction))).delete()
 
 
 @listed_while(Kind.STEP_RETURNED)
@@ -90,4 +98,17 @@ def _is_not_entered_again(recipient: Recipient) -> Q:
     steps = StepTaken.objects.filter(is_kept, ~Exists(StepTaken.objects.filter(later, step=OuterRef("step"))))
     rows = LogRow.objects.filter(is_kept, ~Exists(LogRow.objects.filter(later, log=OuterRef("log"), on=OuterRef("on"))))
     has_own_line = Q(about_id__in=Turn.objects.filter(kind__in=RETURNS).values("subject_id"))
+    # If the return has ended the entry, the step that closed it has the line.
+    closing = StepTaken.objects.standing().filter(entry=OuterRef("entry"), at=OuterRef("returned_at"))
+    steps = steps.filter(~Exists(closing.filter(note=OuterRef("removed_because"))))
     return (is_about(steps) | is_about(rows)) & ~has_own_line
+
+
+@listed_while(Kind.ENTRY_ASSIGNED)
+def _has_no_step_due(recipient: Recipient) -> Q:
+    """List an entry for its new owner, unless one of its steps is on their list already."""
+    turns = Turn.objects.filter(entry=OuterRef("entry"), is_party=True)
+    turns = turns.filter(owner_id__in=recipient.find_reached(Permission.REGISTERS_WRITE))
+    has_begun = Q(starts_on=None) | Q(starts_on__lte=recipient.on)
+    steps = turns.filter(has_begun, is_due(recipient.on), kind__in=(TurnKind.STEP, *RETURNS))
+    return is_about(Correction.objects.filter(Exists(turns), ~Exists(steps)))

@@ -75,7 +75,7 @@ def test_the_sender_learns_the_reason_and_cannot_move_its_deadline(cast):
     with pytest.raises(Refused, match="was submitted to"):
         postpone(by=street)
     undo_step(step=standing(task, "finished"), because="还差两户", by=district)
-    assert read_notices(cast.street_officer) == ["孙丽退回了“甲 · 完成”：还差两户"]
+    assert read_notices(cast.street_officer) == ["整改任务“甲”：孙丽退回了“完成”。原因：还差两户"]
     assert [(taken.step, taken.returned_by_name) for taken in state(task).returned] == [("finished", "孙丽")]
     for escape in (postpone, partial(undo_step, step=standing(task, "planned"), because="改日期")):
         with pytest.raises(Refused, match="was submitted to"):
@@ -91,12 +91,12 @@ def test_the_sender_learns_the_reason_and_cannot_move_its_deadline(cast):
 def test_the_keeper_returns_the_last_step_of_a_party_and_the_party_its_assignment(cast):
     task = hand_over(cast, re.sub(r"  (accepted|revisited):.*\n", "", TASKS), lead="HJ1")
     return_step(step=standing(task, "finished"), because="还差两户", by=acting(cast.street_officer))
-    assert read_notices(cast.secretary) == ["赵敏退回了“甲 · 完成”：还差两户"]
+    assert read_notices(cast.secretary) == ["整改任务“甲”：赵敏退回了“完成”。原因：还差两户"]
     for account in (cast.other_secretary, cast.street_officer):
         with pytest.raises(Refused, match="cannot return"):
             return_step(step=standing(task, "planned"), because="不归我们", by=acting(account))
     return_step(step=standing(task, "planned"), because="不归我们", by=acting(cast.secretary))
-    assert read_notices(cast.street_officer) == ["周建华退回了“甲 · 制定方案”：不归我们"]
+    assert read_notices(cast.street_officer) == ["整改任务“甲”：周建华退回了“制定方案”。原因：不归我们"]
 
 
 def test_an_organisation_is_told_what_others_enter_for_it_and_once_of_many(cast):
@@ -104,13 +104,14 @@ def test_an_organisation_is_told_what_others_enter_for_it_and_once_of_many(cast)
     [task] = add(entries=[EntryInput(cast.street, {"name": "甲", "lead": "HJ1"})])
     report(task, 10, acting(cast.district_officer))
     add(entries=[EntryInput(cast.street, {"name": name}) for name in "乙丙丁戊"])
-    singles = ["孙丽登记了“甲”。", "孙丽登记了“甲 · 进度 2018-05-01”。"]
-    assert read_notices(cast.secretary) == singles
-    assert read_notices(cast.street_officer) == [*singles, "孙丽在“整改任务”中更新了4条与本单位有关的记录。"]
+    reported = "整改任务“甲”：进度（2018年5月）已登记。"
+    assert read_notices(cast.secretary) == ["整改任务“甲”：本单位已列为牵头单位。", reported]
+    many = "整改任务“乙”：已列入台账。“丙”：已列入台账。“丁”：已列入台账。共涉及4项。"
+    assert read_notices(cast.street_officer) == ["整改任务“甲”：已列入台账。", reported, many]
     reader = access.account(orgs.person(cast.first))
     access.grant(reader, Role.LEADER, cast.community)
     add(entries=[EntryInput(cast.street, {"name": "己", "lead": cast.community.code})])
-    assert read_notices(reader) == ["孙丽登记了“己”。"]
+    assert read_notices(reader) == ["整改任务“己”：本单位已列为牵头单位。"]
 
 
 def test_only_the_district_corrects_what_it_accepted_and_a_broken_condition_reopens_the_steps(cast):

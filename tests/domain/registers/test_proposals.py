@@ -39,8 +39,8 @@ def test_undoing_an_import_takes_back_its_proposal_and_its_notices(cast, well):
     run = apply_in_transaction(run=run, where=WholeTree(), by=by)
     now = state(well)
     assert (now.value("cost"), now.value("depth"), now.correction.proposed_fields) == (100, 30, ["code", "cost"])
-    news = Notice.objects.filter(kind__in=("entry-recorded", "step-reopened"))
-    assert news.count() == 2
+    news = Notice.objects.filter(kind="entries-changed")
+    assert news.get().values["count"] == 2
     undo_import(run=run, by=by)
     assert (state(well).correction, Submission.objects.waiting().get().subject_id) == (earlier, earlier.pk)
     assert not news.exists()

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access.policy import holders_below
-from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
+from taizhang.domain.notices.actions.notifications import Notification, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.names import REVIEWING, reviewers_of
@@ -13,7 +13,8 @@ from taizhang.domain.procedures.transfers.letters import Letter
 from taizhang.domain.procedures.transfers.turns import RECEIVE
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import Entry, StepTaken
-from taizhang.domain.registers.turns.notifications import build_link, describe
+from taizhang.domain.registers.turns.messages import tell
+from taizhang.domain.registers.turns.news import News, build_link, describe
 from taizhang.kernel import trees
 
 
@@ -41,10 +42,7 @@ def notify_answered(letter: Letter, answer: StepTaken, by: Actor) -> None:
     """Tell the sender, and the receiving branch if an office has answered for it."""
     sides = {answer.entry.organization_id, *([letter.receiver.organization_id] if letter.receiver else [])}
     staffs = (staff for staff in _find_staff(sides, by).values() if by.person_id not in staff)
-    if people := {person for staff in staffs for person in staff}:
-        about = describe(answer)
-        values = {"name": by.name}
-        notify(people=people, kind=Kind.ENTRY_RECORDED, about=about, link=build_link(answer), values=values, by=by)
+    tell(News(staff, Kind.ENTRY_RECORDED, answer, by) for staff in staffs)
 
 
 def _find_staff(branches: Collection[UUID], by: Actor) -> dict[UUID, list[UUID]]:

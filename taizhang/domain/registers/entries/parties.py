@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.db.models import Q, TextField
@@ -45,6 +45,13 @@ def list_party_fields(definition: RegisterDefinition) -> list[str]:
 def list_parties(entry: Entry) -> list[str]:
     """List the codes of all parties of an entry."""
     return [str(entry.values[code]) for code in list_party_fields(entry.register.definition) if entry.values.get(code)]
+
+
+def map_parties(definition: RegisterDefinition, values: Mapping[str, Any], on: date) -> dict[UUID, FieldDefinition]:
+    """Return the organisations that act as parties on a day, each with the field that names it in some values."""
+    fields = [definition.fields[code] for code in list_party_fields(definition) if values.get(code)]
+    places = locate_parties(on) if fields else {}
+    return {places[values[field.code]].organization_id: field for field in fields if values[field.code] in places}
 
 
 def list_party_steps(definition: RegisterDefinition, field: FieldDefinition) -> list[StepDefinition]:

@@ -7,12 +7,13 @@ from django.utils.formats import date_format
 
 from taizhang.core.language import in_words
 from taizhang.domain.duties.packfile.definitions import Wording
-from taizhang.domain.registers.calculation.states import EntryState, add_up
+from taizhang.domain.registers.calculation.states import EntryState, add_up, typed_value
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.lights import PLACEHOLDER
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import OWNER, StepDefinition
+from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.steps.phrases import mentions, rewrite
 from taizhang.domain.registers.values.units import Quantity, find_quantity
 
@@ -43,6 +44,13 @@ def find_amount(state: EntryState, step: StepDefinition) -> Wording | None:
     codes = [code for code in step.fields if _is_yuan(definition.fields[code])]
     is_payment = len(codes) == 1 and mentions("payment", (step.task or step.label).zh)
     amount = state.value(codes[0]) if is_payment else None
+    return _word_yuan(amount) if isinstance(amount, Decimal) else None
+
+
+def find_row_amount(definition: RegisterDefinition, row: LogRow) -> Wording | None:
+    """Return the money that a row is about, if its log has one amount."""
+    fields = [field for field in definition.logs[row.log].fields.values() if _is_yuan(field)]
+    amount = typed_value(fields[0], row.values.get(fields[0].code)) if len(fields) == 1 else None
     return _word_yuan(amount) if isinstance(amount, Decimal) else None
 
 

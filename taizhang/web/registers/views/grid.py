@@ -10,6 +10,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.deferred import collect_deferred
 from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry, refuse_withdrawn
@@ -170,7 +171,7 @@ def _save(register: Register, rows: Sequence[Row], request: PageRequest) -> int 
     changed = [row for row in rows if row.form.has_changed()]
     if not all(row.form.is_valid() for row in changed):
         return None
-    with transaction.atomic():
+    with transaction.atomic(), collect_deferred():
         for row in changed:
             try:
                 _save_row(register, row, request)

@@ -28,7 +28,7 @@ from taizhang.domain.registers.models import Entry, EntryMove
 from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.signals import entries_changed
 from taizhang.domain.registers.steps.closures import Reviewers
-from taizhang.domain.registers.turns.notifications import MOST_SINGLE, REGISTER, build_link, describe
+from taizhang.domain.registers.turns.news import MOST_SINGLE, REGISTER, build_link, describe
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.trees import ROOT
 

@@ -12,7 +12,7 @@ from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.steps.closures import Closure
 from taizhang.domain.registers.steps.rules import refuse_while_proposed
-from taizhang.domain.registers.turns.notifications import find_holders
+from taizhang.domain.registers.turns.audiences import find_holders
 from taizhang.domain.registers.values.refusals import EntriesRefused
 from taizhang.domain.registers.values.written_texts import apply_changes, field_code, is_same, restore_cells
 

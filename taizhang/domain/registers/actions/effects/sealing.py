@@ -8,11 +8,11 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
 from taizhang.domain.duties.models import Duty, Waiver
-from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.kinds import TEXT
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.registers.catalogue.sealing import BEFORE_STEP, NUMBERED_LABEL, find_sealed_versions
-from taizhang.domain.registers.models import Deadline, Entry, LogRow, StepTaken
-from taizhang.domain.registers.turns.notifications import SEALED_REASON
+from taizhang.domain.registers.models import Correction, Deadline, Entry, LogRow, StepTaken
+from taizhang.domain.registers.turns.news import IS_SEALED, SEALED_REASON
 from taizhang.domain.reviews.models import Submission
 
 
@@ -24,8 +24,10 @@ def replace_sealed_names(*, by: Actor) -> None:
     steps = StepTaken.objects.filter(entry__in=entries)
     duties = _relabel(Duty.objects.all(), "title", "source_id", deadlines)
     submissions = _relabel(Submission.objects.all(), "label", "subject_id", steps)
-    for parts in (steps, LogRow.objects.filter(entry__in=entries)):
-        _relabel(Notice.objects.exclude(kind=Kind.ENTRIES_CHANGED), "about_label", "about_id", parts)
+    _drop_texts(entries)
+    for parts in (steps, LogRow.objects.filter(entry__in=entries), Correction.objects.filter(entry__in=entries)):
+        _drop_texts(parts)
+        _relabel(Notice.objects.exclude(about_kind="register"), "about_label", "about_id", parts)
         _hide_reasons(Notice.objects.filter(Q(about_id__in=parts.values("pk")), values__has_key="because"))
     notices = Notice.objects.filter(about_kind="entry").exclude(about_label__regex=NUMBERED_LABEL)
     for entry in entries.filter(pk__in=notices.values("about_id")).select_related("register"):
@@ -37,6 +39,15 @@ def replace_sealed_names(*, by: Actor) -> None:
         Notice.objects.filter(about_id=duty.pk).update(about_label=duty.title)
     if duties or submissions:
         note(Note("registers.seal", None, by, details={"count": len(duties) + len(submissions)}))
+
+
+def _drop_texts(subjects: QuerySet[Any]) -> None:
+    """Let the notices that were written with names and values fall back on the sentences of their kinds."""
+    notices = Notice.objects.filter(about_id__in=subjects.values("pk"), values__has_key=TEXT)
+    open_notices = list(notices.exclude(values__has_key=IS_SEALED))
+    for notice in open_notices:
+        del notice.values[TEXT]
+    update_many(Notice, open_notices, ["values"])
 
 
 def _hide_reasons(notices: QuerySet[Notice]) -> None:

@@ -10,7 +10,8 @@ from taizhang.domain.duties.actions.decisions import await_review
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, find_deadline_key
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import Entry, StepTaken
-from taizhang.domain.registers.turns.notifications import describe, notify_waiting, withdraw_waiting_notices
+from taizhang.domain.registers.turns.news import describe
+from taizhang.domain.registers.turns.notifications import notify_waiting, withdraw_waiting_notices
 from taizhang.domain.reviews.actions.submit import submit
 from taizhang.domain.reviews.actions.transitions import apply_move
 from taizhang.domain.reviews.models import Submission

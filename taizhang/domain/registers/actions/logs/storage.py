@@ -22,7 +22,8 @@ from taizhang.domain.registers.entries.magnitudes import find_row_doubts
 from taizhang.domain.registers.logs.changes import RowChange, build_log_rows
 from taizhang.domain.registers.logs.rights import find_confirmers
 from taizhang.domain.registers.models import Entry, LogRow, Participation
-from taizhang.domain.registers.turns.notifications import build_link, describe, notify_recorded, notify_removed
+from taizhang.domain.registers.turns.news import build_link, describe
+from taizhang.domain.registers.turns.notifications import notify_recorded, notify_removed
 
 REPLACED = "replaced"  # by a later row of the same period
 

@@ -22,6 +22,7 @@ from taizhang.domain.registers.steps.closures import Closure, list_offices
 from taizhang.domain.registers.steps.eligibility import require_eligible
 from taizhang.domain.registers.steps.handovers import find_protections
 from taizhang.domain.registers.steps.rules import require_day
+from taizhang.domain.registers.turns.corrections import notify_redated
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -52,6 +53,7 @@ def correct_step_day(*, step: StepTaken, on: date, by: Actor) -> StepTaken | Non
     require_checks(entry.register, [entry], by, {taken.step})
     note(Note("registers.step", entry, by, details={"step": taken.step, "on": on.isoformat()}))
     report_step(entry, corrected, StepState.TAKEN, by)
+    notify_redated(state, corrected, by)
     update_progress(entry, by)
     return None
 

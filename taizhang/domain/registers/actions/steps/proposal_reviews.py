@@ -23,6 +23,7 @@ from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.steps.closures import Closure
 from taizhang.domain.registers.steps.rules import require_undoable
+from taizhang.domain.registers.turns.corrections import notify_redated
 from taizhang.domain.registers.turns.notifications import notify_confirmed, notify_returned
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -61,7 +62,8 @@ def _correct(state: EntryState, proposal: StepTaken, by: Actor) -> None:
         taken = state.taken[proposal.step]
         # The author of a step may approve a colleague's correction, but does not become its confirmer by that.
         is_author = by.person_id is not None and by.person_id == taken.by_person_id
-        replace_step(taken, by, confirmed_by_name=taken.confirmed_by_name if is_author else by.name, **columns)
+        confirmer = taken.confirmed_by_name if is_author else by.name
+        notify_redated(state, replace_step(taken, by, confirmed_by_name=confirmer, **columns), by)
         require_checks(entry.register, [entry], by, {proposal.step})
     report_step(entry, proposal, StepState.CONFIRMED, by)
     apply_corrections([entry], {entry.pk: read_changes(proposal)}, by, proposal)

@@ -1,0 +1,29 @@
+"""Find the refusal with which an entry has ended, and whether its sender still has to deal with it."""
+
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.procedure import find_procedure
+
+
+def find_refusal(state: EntryState) -> StepTaken | None:
+    """Return the closing step which records that another side has refused."""
+    refusals = find_procedure(state.definition).map_refusals(state.definition)
+    return next((state.taken[code] for code in refusals if code in state.taken), None)
+
+
+def find_open_refusal(state: EntryState) -> StepTaken | None:
+    """Return it unless the sender has acknowledged it, recorded it, or brought it along from an old book."""
+    refusal = find_refusal(state)
+    if refusal is None or refusal.before_start:
+        return None
+    entry = state.entry
+    is_acknowledged = entry.ended_at is not None and entry.ended_at >= refusal.at
+    is_own = refusal.confirmed_for_id is None and refusal.by_person_id == entry.added_by_person_id
+    return None if is_acknowledged or is_own else refusal
+
+
+def find_reserved_request(state: EntryState, refusal: StepTaken) -> StepDefinition | None:
+    """Return the step that was refused, if its sender is a party or an office instead of the entry's keeper."""
+    step = find_procedure(state.definition).map_refusals(state.definition)[refusal.step]
+    return step if (step.party or step.filled_by) and not step.receiver_field else None

@@ -1,0 +1,100 @@
+"""Tell the parties that a correction has named or replaced, and the owners whose deadlines it has brought forward."""
+
+from collections.abc import Iterator, Sequence
+from copy import copy
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from uuid import UUID
+
+from taizhang.core.actor import Actor, Channel
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.calculation.step_order import find_steps_ahead
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.parties import list_party_fields, map_parties
+from taizhang.domain.registers.entries.rules import EntryRules
+from taizhang.domain.registers.models import Correction, StepTaken
+from taizhang.domain.registers.procedure import find_part
+from taizhang.domain.registers.steps.owners import Owners
+from taizhang.domain.registers.turns.audiences import Staff
+from taizhang.domain.registers.turns.message_words import word_deadline, word_former_party, word_new_party, write_both
+from taizhang.domain.registers.turns.messages import tell
+from taizhang.domain.registers.turns.news import News
+from taizhang.domain.registers.values.keys import name_entries
+
+Change = tuple[Correction | StepTaken, EntryState, EntryState]  # What has changed an entry, and its states around that.
+Addressed = tuple[UUID, News]  # An organisation, and its news, which has no people yet.
+
+
+def notify_corrected(corrections: Sequence[Correction], by: Actor) -> None:
+    """Tell of stored corrections. One that touches neither a party nor a deadline costs no query."""
+    of_parties = [row for row in corrections if set(row.fields) & set(list_party_fields(row.entry.register.definition))]
+    of_days = [row for row in corrections if set(row.fields) & _find_deadline_fields(row.entry.register.definition)]
+    states = load_states([row.entry for row in of_days], by.on) if of_days else []
+    changes = [(row, _rewind(state, row), state) for row, state in zip(of_days, states, strict=True)]
+    parties = [news for row in of_parties for news in _list_party_news(row, by)]
+    _tell_staff([*parties, *_list_deadline_news(changes, by)], by)
+
+
+def notify_redated(state: EntryState, corrected: StepTaken, by: Actor) -> None:
+    """Tell of a step's new day, from which deadlines may count; `state` is that of its entry before."""
+    steps = [corrected if taken.step == corrected.step else taken for taken in state.steps]
+    _tell_staff(list(_list_deadline_news([(corrected, state, replace(state, steps=steps))], by)), by)
+
+
+def _find_deadline_fields(definition: RegisterDefinition) -> set[str]:
+    codes = set[str]()
+    for step in definition.steps.values():
+        if due := definition.fields.get(step.due):
+            codes |= definition.sources_of(due.formula) if due.formula else {due.code}
+        if step.within and step.within.extended_by:
+            codes.add(step.within.extended_by)
+    return codes
+
+
+def _rewind(state: EntryState, correction: Correction) -> EntryState:
+    entry = copy(state.entry)
+    entry.values = correction.before
+    return replace(state, entry=entry)
+
+
+def _list_party_news(correction: Correction, by: Actor) -> Iterator[Addressed]:
+    entry = correction.entry
+    definition = entry.register.definition
+    before = map_parties(definition, correction.before, by.on)
+    after = map_parties(definition, entry.values, by.on)
+    for organization_id, field in before.items():
+        if after.get(organization_id) is not field:
+            news = News((), Kind.ENTRY_CORRECTED, correction, by, write_both(partial(word_former_party, field)))
+            is_shut_out = organization_id not in after and organization_id != entry.organization_id
+            name = name_entries(definition, [correction.before], by.on)[0] if is_shut_out else ""
+            yield organization_id, replace(news, former_name=name)
+    for organization_id, field in after.items():
+        if before.get(organization_id) is not field and find_part(definition, EntryRules).tells_parties(entry):
+            has_work = field.party and (field.party.steps or field.party.reports)
+            kind = Kind.ENTRY_ASSIGNED if has_work else Kind.ENTRY_CORRECTED
+            yield organization_id, News((), kind, correction, by, write_both(partial(word_new_party, field)))
+
+
+def _list_deadline_news(changes: Sequence[Change], by: Actor) -> Iterator[Addressed]:
+    owners = Owners([after for _subject, _before, after in changes], by.on)
+    for subject, before, after in changes:
+        for step in find_steps_ahead(after):
+            due_on = after.due_on(step)
+            earlier_on = before.due_on(step)
+            if due_on and due_on < (earlier_on or date.max):
+                outcome = write_both(partial(word_deadline, step, due_on, earlier_on))
+                yield owners.find(after, step).organization_id, News((), Kind.ENTRY_CORRECTED, subject, by, outcome)
+
+
+def _tell_staff(addressed: Sequence[Addressed], by: Actor) -> None:
+    """Tell even of what an operator loads, because somebody's work has changed."""
+    if not addressed or by.channel is Channel.SEED:
+        return
+    staff = Staff({organization_id for organization_id, _news in addressed}, by)
+    sealed = find_sealed_versions()
+    for organization_id, news in addressed:
+        people = staff.find(organization_id, is_sealed=news.entry.register_id in sealed, with_leaders=True)
+        tell([replace(news, people=people)])

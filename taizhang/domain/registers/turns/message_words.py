@@ -1,0 +1,166 @@
+"""Word a message: the register, the subject, and what has become of it. A sealed entry has only its number."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils import translation
+from django.utils.formats import date_format
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.language import in_words, join_sentences
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.parties import map_parties
+from taizhang.domain.registers.models import Entry, LogRow, StepTaken
+from taizhang.domain.registers.steps.outcomes import find_row_amount
+from taizhang.domain.registers.steps.refusals import find_refusal
+from taizhang.domain.registers.steps.sentences import describe_done
+from taizhang.domain.registers.turns.lights import LANGUAGES, list_red_alerts_of
+from taizhang.domain.registers.turns.news import PROPOSALS, SEALED_REASON, News
+from taizhang.kernel.errors import N_
+
+WITH_REASON = (Kind.STEP_RETURNED, Kind.STEP_REVOKED, Kind.STEP_UNDONE)
+OF_PARTS = {
+    Kind.STEP_RETURNED: N_("{name} returned “{part}”"),
+    Kind.STEP_REVOKED: N_("{name} revoked the approval of “{part}”"),
+    Kind.STEP_UNDONE: N_("{name} undid “{part}”"),
+    Kind.STEP_REOPENED: N_("“{part}” is waiting for a second person"),
+    Kind.MEETING_CHANGED: N_("The record on which “{part}” rests has changed, so please check the step"),
+    Kind.ENTRY_REMOVED: N_("{name} removed “{part}”"),
+    Kind.ENTRY_CONFIRMED: N_("“{part}” was approved"),
+    Kind.ENTRY_RECORDED: N_("“{part}” was entered"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Story:
+    """All that a message says about one entry."""
+
+    state: EntryState
+    news: Sequence[News]
+    is_sealed: bool
+
+    @property
+    def former_name(self) -> str:
+        """The name that the entry had, if the reader can no longer open it."""
+        return next((item.former_name for item in self.news if item.former_name), "")
+
+
+def write_both(write: Callable[[], str]) -> Wording:
+    """Write a text in both languages, because it is stored for readers of either."""
+    texts = []
+    for language in LANGUAGES:
+        with translation.override(language):
+            texts.append(write())
+    return Wording(*texts)
+
+
+def word_message(stories: Sequence[Story], count: int) -> str:
+    """Word a message about `count` entries, of which it names the first."""
+    rest = gettext("In all, {count} entries are concerned.").format(count=count) if count > len(stories) else ""
+    return join_sentences(*(_word_story(story, is_first=story is stories[0]) for story in stories), rest)
+
+
+def word_new_party(field: FieldDefinition) -> str:
+    """Say that an entry names the reader's organisation."""
+    return gettext("Your organisation is now named as “{field}”").format(field=in_words(field.label))
+
+
+def word_former_party(field: FieldDefinition) -> str:
+    """Say that it no longer does."""
+    return gettext("Your organisation is no longer named as “{field}”").format(field=in_words(field.label))
+
+
+def word_deadline(step: StepDefinition, due_on: date, earlier_on: date | None) -> str:
+    """Say that a step has less time than it had."""
+    words = {"step": in_words(step.label), "day": date_format(due_on)}
+    if earlier_on is None:
+        return gettext("The deadline for “{step}” is {day}").format(**words)
+    sentence = gettext("The deadline for “{step}” was brought forward from {earlier} to {day}")
+    return sentence.format(earlier=date_format(earlier_on), **words)
+
+
+def _word_story(story: Story, *, is_first: bool) -> str:
+    entry = story.state.entry
+    if story.is_sealed:
+        subject = in_words(entry.reference)
+    else:
+        register = in_words(story.state.definition.title) if is_first else ""
+        subject = gettext("{register} “{entry}”").format(register=register, entry=story.former_name or entry.name)
+    outcomes = dict.fromkeys(outcome for item in _select_news(story) for outcome in _list_outcomes(story, item))
+    news = gettext("; ").join(outcome.rstrip(".。") for outcome in outcomes)
+    sentence = pgettext("message", "{subject}: {news}.").format(subject=subject.strip(), news=news)
+    return join_sentences(sentence, _word_reason(story))
+
+
+def _select_news(story: Story) -> Iterator[News]:
+    """Leave out a row whose step speaks for it, and what an organisation that has lost the entry may not read."""
+    steps = story.state.definition.steps
+    counted = (item.subject for item in story.news if isinstance(item.subject, StepTaken) and _is_done(item))
+    summed_up = {steps[taken.step].log for taken in counted}
+    for item in story.news:
+        is_summed_up = isinstance(item.subject, LogRow) and item.subject.log in summed_up
+        if item.former_name or not (story.former_name or is_summed_up):
+            yield item
+
+
+def _is_done(item: News) -> bool:
+    is_proposal = isinstance(item.subject, StepTaken) and item.subject.proposes
+    return item.kind in (Kind.ENTRY_RECORDED, Kind.ENTRY_CONFIRMED) and not is_proposal
+
+
+def _list_outcomes(story: Story, item: News) -> Iterator[str]:
+    state = story.state
+    subject = item.subject
+    if item.outcome:
+        yield in_words(item.outcome)
+    elif isinstance(subject, Entry):
+        yield from _word_entry(state, item)
+    elif isinstance(subject, StepTaken) and _is_done(item):
+        yield str(describe_done(state, state.definition.steps[subject.step]))
+        alerts = [] if story.is_sealed else list_red_alerts_of(state, subject.step)
+        yield from (in_words(alert.sentence) for alert in alerts)
+    elif item.kind is Kind.STEP_RETURNED and (refusal := find_refusal(state)) and refusal.at == item.by.at:
+        yield str(describe_done(state, state.definition.steps[refusal.step]))
+    elif isinstance(subject, StepTaken | LogRow):
+        yield gettext(OF_PARTS[item.kind]).format(name=item.by.name, part=_name_part(story, subject))
+
+
+def _word_entry(state: EntryState, item: News) -> Iterator[str]:
+    """Say that an entry was removed, or how a new one concerns the reader and how far it has come."""
+    if item.kind is Kind.ENTRY_REMOVED:
+        yield gettext("{name} removed it from the register").format(name=item.by.name)
+        return
+    parties = map_parties(state.definition, state.entry.values, state.on)
+    field = parties.get(item.organization_id) if item.organization_id else None
+    yield word_new_party(field) if field else gettext("It was added to the register")
+    if step := state.definition.steps.get(state.entry.step):
+        yield str(describe_done(state, step))
+
+
+def _name_part(story: Story, part: StepTaken | LogRow) -> str:
+    definition = story.state.definition
+    if isinstance(part, StepTaken):
+        step = in_words(definition.steps[part.step].label)
+        return gettext(PROPOSALS[part.proposes]).format(step=step) if part.proposes else step
+    log = definition.logs[part.log]
+    day = in_words(log.find_period(part.on)) if log.every else date_format(part.on)
+    amount = None if story.is_sealed else find_row_amount(definition, part)
+    name = gettext("{log} of {amount}").format(log=in_words(log.label), amount=in_words(amount)) if amount else ""
+    return gettext("{log} of {day}").format(log=name or in_words(log.label), day=day)
+
+
+def _word_reason(story: Story) -> str:
+    """Give the reason that was typed for a return, a revocation or a refusal."""
+    refusal = find_refusal(story.state)
+    for item in _select_news(story):
+        if not isinstance(item.subject, StepTaken | LogRow):
+            continue
+        reason = item.subject.removed_because if item.kind in WITH_REASON else ""
+        if reason := reason or (refusal.note if refusal and refusal == item.subject else ""):
+            return gettext(SEALED_REASON) if story.is_sealed else gettext("Reason: {reason}").format(reason=reason)
+    return ""

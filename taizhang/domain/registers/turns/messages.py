@@ -1,0 +1,103 @@
+"""Send each person one message for all that an action has done in a register."""
+
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any
+from uuid import UUID
+
+from taizhang.core.deferred import defer
+from taizhang.domain.notices.actions.notifications import Notification, notify_many, withdraw_notices
+from taizhang.domain.notices.kinds import TEXT, About, Kind
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.catalogue.versions import attach_versions
+from taizhang.domain.registers.models import Entry, LogRow, StepTaken
+from taizhang.domain.registers.turns.message_words import WITH_REASON, Story, word_message, write_both
+from taizhang.domain.registers.turns.news import (
+    IS_SEALED,
+    MOST_SINGLE,
+    REGISTER,
+    SEALED_REASON,
+    News,
+    build_link,
+    describe,
+)
+
+# A message has the first of these kinds that is among its news.
+KINDS = (
+    Kind.STEP_RETURNED,
+    Kind.MEETING_CHANGED,
+    Kind.ENTRY_ASSIGNED,
+    Kind.STEP_REVOKED,
+    Kind.STEP_UNDONE,
+    Kind.ENTRY_REMOVED,
+    Kind.ENTRY_CONFIRMED,
+    Kind.ENTRY_RECORDED,
+    Kind.ENTRY_CORRECTED,
+    Kind.STEP_REOPENED,
+)
+
+Message = list[list[News]]  # The news of each entry.
+
+
+def tell(news: Iterable[News]) -> None:
+    """Tell people of something when the action ends. Nobody is told of their own acts."""
+    defer(_send, (item for item in news if set(item.people) - {None, item.by.person_id}))
+
+
+def _send(news: list[News]) -> None:
+    by = news[0].by
+    messages = list(_list_messages(news))
+    named = {own[0].entry.pk for _people, message in messages for own in message[:MOST_SINGLE]}
+    entries = attach_versions(Entry.objects.filter(pk__in=named))  # Later parts of the action may have changed them.
+    states = {state.entry.pk: state for state in load_states(entries, by.on)}
+    if named - states.keys():
+        return  # An import with a faulty row has taken its entries back, and is about to be refused.
+    sealed = find_sealed_versions()
+    notifications = defaultdict[Kind, list[Notification]](list)
+    for people, message in messages:
+        kind, notification = _build_notification(people, message, states, sealed)
+        notifications[kind].append(notification)
+    for kind, own in notifications.items():
+        for notification in own if kind is Kind.MEETING_CHANGED else ():  # Only this can happen to a step twice.
+            withdraw_notices(kind=kind, about_ids=filter(None, [notification.about.id]), people=notification.people)
+        notify_many(kind=kind, tellings=own, by=by)
+
+
+def _list_messages(news: Sequence[News]) -> Iterator[tuple[list[UUID], Message]]:
+    """Yield the people who hear the same, with their message."""
+    heard = defaultdict[tuple[UUID, str], list[int]](list)
+    for position, item in enumerate(news):
+        for person_id in set(item.people) - {item.by.person_id}:
+            if person_id:
+                heard[person_id, item.entry.register_code].append(position)
+    audiences = defaultdict[tuple[int, ...], list[UUID]](list)
+    for (person_id, _register), positions in heard.items():
+        audiences[tuple(positions)].append(person_id)
+    for shared, people in audiences.items():
+        by_entry = defaultdict[UUID, list[News]](list)
+        for position in shared:
+            by_entry[news[position].entry.pk].append(news[position])
+        yield people, list(by_entry.values())
+
+
+def _build_notification(
+    people: Sequence[UUID], message: Message, states: Mapping[UUID, EntryState], sealed: Container[UUID]
+) -> tuple[Kind, Notification]:
+    """Build a notice. One about several entries refers to one subject, so that it ends with an undone import."""
+    main = min((item for own in message for item in reversed(own)), key=lambda item: KINDS.index(item.kind))
+    register = main.entry.register
+    stories = [Story(states[own[0].entry.pk], own, own[0].entry.register_id in sealed) for own in message[:MOST_SINGLE]]
+    text = write_both(partial(word_message, stories, len(message)))
+    values: dict[str, Any] = {"name": main.by.name, TEXT: {"zh": text.zh, "en": text.en}}
+    if all(story.is_sealed for story in stories):
+        values[IS_SEALED] = True
+    if len(message) > 1:
+        kind = main.kind if main.kind is Kind.ENTRY_ASSIGNED else Kind.ENTRIES_CHANGED
+        about = About("register", main.subject.pk, register.title_zh)
+        return kind, Notification(people, about, REGISTER.format(register.code), values | {"count": len(message)})
+    if main.kind in WITH_REASON and isinstance(main.subject, StepTaken | LogRow):
+        values["because"] = SEALED_REASON if register.pk in sealed else main.subject.removed_because
+    link = REGISTER.format(register.code) if stories[0].former_name else build_link(main.subject)
+    return main.kind, Notification(people, describe(main.subject, sealed), link, values)
