@@ -18,7 +18,7 @@ from taizhang.domain.procedures.roster.actions.entries import (
     relocate_all_entries,
     relocate_changed_entries,
 )
-from taizhang.domain.procedures.transfers.actions.roster_transfers import reconcile_transfers
+from taizhang.domain.procedures.transfers.actions.roster_transfers import reconcile_transfers, restore_refusals
 from taizhang.domain.registers.actions.effects.facts import update_fact_duties
 from taizhang.domain.registers.actions.effects.turns import update_changed_turns
 from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
@@ -74,6 +74,7 @@ def _update_in_order(changes: Changes, notes: list[Note]) -> None:
     # A letter is compared with the roster only once its entry is with the right keeper.
     with consequences(changes, notes):
         reconcile_transfers(changed)
+        restore_refusals(changed)
 
     # Turns are calculated from the entries, so they wait until both have added, moved and closed theirs.
     entries = update_changed_turns(changes, notes)

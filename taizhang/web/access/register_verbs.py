@@ -37,6 +37,7 @@ REGISTER_VERBS: Mapping[str, StrPromise] = {
     "registers.rename": _("updated the names of organisations in entries"),
     "registers.turns": _("updated what the entries of registers wait for"),
     "registers.reread": _("read the values of an entry again by new settings"),
+    "registers.acknowledge": _("took a refused entry off the to-do list"),
     "registers.restore": _("restored an entry of a register"),
     "registers.seal": _("replaced the names of sensitive entries by their numbers"),
     "registers.step": _("recorded a step of an entry"),

@@ -15,7 +15,7 @@ from taizhang.domain.registers.steps.sentences import describe_done, describe_st
 from taizhang.domain.registers.turns.filters import REVIEWS
 from taizhang.kernel.errors import Refused
 from taizhang.web.decisions import Act, Decision, Part
-from taizhang.web.registers.entries.answers import offer_review, offer_row_review, offer_step
+from taizhang.web.registers.entries.answers import offer_acknowledgement, offer_review, offer_row_review, offer_step
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.meetings import list_meeting_lines
 from taizhang.web.registers.entries.step_card import StepCard
@@ -69,6 +69,8 @@ def decide_turn(
         decision = _describe_row(card, show, subject_id)
     elif kind in REVIEWS:
         decision = _describe_review(card, show, subject_id)
+    elif kind is TurnKind.RETURNED_STEP:
+        decision = _add_facts(offer_acknowledgement(card), card, show)
     elif kind is TurnKind.RECEIVE:
         decision = _describe_answer(card, show)
     else:
@@ -102,9 +104,11 @@ def _describe_review(card: StepCard, show: Show, step_id: UUID | None) -> Decisi
 
 
 def _describe_answer(card: StepCard, show: Show) -> Decision | None:
-    if decision := card.offer_answer():
-        return replace(decision, facts=_list_facts(card, show))
-    return None
+    return _add_facts(card.offer_answer(), card, show)
+
+
+def _add_facts(decision: Decision | None, card: StepCard, show: Show) -> Decision | None:
+    return replace(decision, facts=_list_facts(card, show)) if decision else None
 
 
 def _describe_step(card: StepCard, show: Show, code: str) -> Decision | None:

@@ -15,6 +15,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
 from taizhang.domain.registers.steps.sentences import name_task
 from taizhang.domain.registers.turns.filters import LATER, NOW, RETURNS, REVIEWS
+from taizhang.domain.registers.turns.news import SEALED_REASON
 from taizhang.domain.registers.turns.turns import CLOSING_DAYS, PROPOSALS
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
@@ -84,6 +85,11 @@ def is_decision(task: Task) -> bool:
     return is_handed_over or task.kind in (*CONFIRMATIONS, TurnKind.RECEIVE)
 
 
+def _is_refusal(task: Task) -> bool:
+    """Check whether a step came back with the end of its entry, so that nobody awaits it again."""
+    return task.kind is TurnKind.RETURNED_STEP and not task.is_awaited
+
+
 def describe_single(
     task: SingleTask, definition: RegisterDefinition, on: date, *, is_sealed: bool, whole_list: Act | None = None
 ) -> ToDo:
@@ -100,7 +106,9 @@ def describe_single(
     elif is_sealed:
         name = f"{title} {Entry(year=task.entry__year, serial=task.entry__serial).number}"
         title = ""
-    if task.kind in RETURNS:
+    if _is_refusal(task):
+        remark = gettext(SEALED_REASON) if is_sealed else remark and gettext("Reason: {reason}").format(reason=remark)
+    elif task.kind in RETURNS:
         remark = (
             gettext("Sent back") if is_sealed else gettext("Returned for correction: %(reason)s") % {"reason": remark}
         )
@@ -114,7 +122,7 @@ def describe_single(
         action = gettext("Record “{step}”").format(step=in_words(definition.steps[task.code].label))
         opened_form = set_parameters(line.url, {"step": task.code})
         line = replace(line, action=action, action_url=opened_form, links=links)
-    if is_decision(task) and not _needs_own_page(task, definition):
+    if _is_refusal(task) or (is_decision(task) and not _needs_own_page(task, definition)):
         decide = partial(
             decide_turn,
             entry_id=task.entry_id,
@@ -193,6 +201,8 @@ def _name_verb(task: Task, definition: RegisterDefinition) -> str:
     step = None if log else definition.steps.get(task.code)
     part = log or step
     label = in_words(part.label) if part else ""
+    if _is_refusal(task):
+        return gettext("Deal with “{step}”").format(step=label)
     if task.kind in VERBS:
         return gettext(VERBS[task.kind]).format(part=label)
     if log:
@@ -206,7 +216,7 @@ def _name_button(task: Task, definition: RegisterDefinition) -> str:
     if task.kind is TurnKind.RECEIVE:
         return gettext("Receive the member")
     if task.kind in RETURNS:
-        return gettext("Fix it")
+        return gettext("Open it") if _is_refusal(task) else gettext("Fix it")
     label = definition.logs[task.code].add_label if task.kind is TurnKind.ROW else None
     return in_words(label) if label else gettext("Record the step")
 

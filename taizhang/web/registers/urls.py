@@ -43,6 +43,7 @@ urlpatterns = [
     path("registers/entries/<uuid:key>/change/", entries.entry_change, name="changing"),
     path("registers/entries/<uuid:key>/removal/", entries.entry_removal, name="removal"),
     path("registers/entries/<uuid:key>/restoration/", entries.entry_restoring, name="restoring"),
+    path("registers/entries/<uuid:key>/acknowledgement/", steps.refusal_acknowledgement, name="acknowledgement"),
     path("registers/entries/<uuid:key>/reveal/", revealing.revelation, name="reveal"),
     path("registers/entries/<uuid:key>/document/", word_forms.entry_document, name="document"),
     path("registers/entries/<uuid:key>/steps/", steps.new_step, name="steps"),

@@ -30,8 +30,8 @@ from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.actions.planning import PlanEntry, plan_gathering
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.imports.queries import find_imported
-from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry
-from taizhang.domain.registers.actions.steps.steps import return_step, take_step
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry
+from taizhang.domain.registers.actions.steps.steps import lapse_step, return_step, take_step
 from taizhang.domain.reports.actions.handovers import pass_report
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.years.actions import continue_remaining
@@ -257,6 +257,10 @@ def _add_steps(town) -> None:
     town.arrival = submit(town.other_secretary, town.second, orgs.person(town.second), branch=town.first.code)
     town.refused_step = submit(town.secretary, town.first, orgs.person(town.first), branch=town.second.code)
     return_step(step=town.refused_step, because="不在本辖区", by=_by(town.other_secretary))
+    town.lapsed_step = submit(town.secretary, town.first, orgs.person(town.first))
+    lapse_step(step=town.lapsed_step, because="已无法审核", by=_by(town.street_officer))
+    target = registers.entry(registers.register("annual-targets"), town.district, name="标准化建设", owner="待定")
+    change_entry(entry=target, values={"lead": town.street.code}, by=_by(town.district_officer))
     town.returned_step = submit(town.secretary, town.first, orgs.person(town.first))
     return_step(step=town.returned_step, because="缺回执", by=_by(town.street_officer))
 

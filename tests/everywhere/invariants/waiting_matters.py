@@ -41,6 +41,7 @@ from taizhang.domain.records.actions.planning import cancel_plan
 from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import recall_record, undo_approvals
 from taizhang.domain.registers.actions.entries.entries import remove_entry, restore_entry
+from taizhang.domain.registers.actions.steps.refusals import acknowledge_refusal
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step, undo_step
 from taizhang.domain.reports.actions.handovers import withdraw_handover
 from taizhang.domain.reports.actions.reports import approve_report
@@ -242,7 +243,14 @@ MATTERS = [
         lambda town, by: remove_entry(entry=town.returned_step.entry, because=WHY, by=by),
         mark="{town.returned_step.entry_id}",
     ),
-    Matter(Kind.STEP_RETURNED, "secretary", _read, mark="{town.refused_step.entry_id}"),
+    Matter(
+        "registers",
+        "secretary",
+        lambda town, by: acknowledge_refusal(entry=town.refused_step.entry, by=by),
+        mark="{town.refused_step.entry_id}",
+    ),
+    Matter(Kind.STEP_RETURNED, "secretary", _read, after=EXPIRES, mark="{town.lapsed_step.entry_id}"),
+    Matter(Kind.ENTRY_ASSIGNED, "street_officer", _read, after=EXPIRES),
     Matter(
         "decisions: consultations",
         "district_officer",

@@ -7,6 +7,7 @@ from django.urls import reverse
 from lxml import html
 
 from taizhang.core.doubts import collect_doubts
+from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.memberships import end_membership
@@ -14,9 +15,9 @@ from taizhang.domain.orgs.actions.placements import merge_organizations, rename_
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ending
-from taizhang.domain.procedures.transfers.actions.letters import accept_member
+from taizhang.domain.procedures.transfers.actions.letters import accept_member, refuse_member
 from taizhang.domain.procedures.transfers.letters import continue_number
-from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps.steps import confirm_step, undo_step
 from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
@@ -24,6 +25,7 @@ from taizhang.domain.registers.turns.filters import is_turn_of
 from taizhang.modules.dues.members import load_member
 from taizhang.web.procedures.transfers.lookups import get_received_step
 from tests.domain.refusals import refused
+from tests.domain.registers.helpers import read_notices
 from tests.domain.registers.imports.offering import keys, offer, workbook
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories import dues, orgs
@@ -31,6 +33,7 @@ from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
+from tests.web.registers.every_job_helpers import ROWS, User
 from tests.web.registers.helpers import EARLIER
 from tests.web.registers.lookup_helpers import request_of, select
 from tests.web.registers.papers_helpers import download
@@ -111,6 +114,35 @@ def test_the_receivers_program_refuses_with_a_reason_and_accepts_the_next_letter
     assert problem(answer(first, "received")) == (422, "registers.step")
     answer(issue(transfers, town, branch=town.second.code), "received")
     assert find_branches(town.member.person) == [town.second]
+
+
+def test_a_refusal_is_the_senders_to_do_until_a_new_letter_a_move_or_one_click(town, transfers):
+    def be_refused():
+        letter = issue(transfers, town, branch=town.second.code)
+        refuse_member(entry=letter, because="本人未来报到", by=acting(town.other_secretary))
+        assert list_waiting(town.secretary) == [letter]
+        return letter
+
+    first = be_refused()
+    assert read_notices(town.secretary) == ["组织关系转接 2018-0001：对方不接收。原因请打开该事项查看。"]
+    sender = User(town.secretary)
+    assert "本人未来报到" not in sender.open("/inbox/").page.text_content()
+    [row] = sender.page.xpath(f"{ROWS}[contains(., '对方不接收')]")
+    panel = sender.open(row.xpath(".//a/@href")[0]).page.xpath("//article")[0].text_content()
+    assert "本人未来报到" in panel and "重新开具介绍信" in panel
+    address = reverse("registers:acknowledgement", args=[first.pk])
+    browser_of(town.other_secretary).post(address)
+    assert list_waiting(town.secretary) == [first]
+    second = issue(transfers, town, branch=town.second.code)
+    assert list_waiting(town.secretary) == []
+    remove_entry(entry=second, because="开错", by=acting(town.secretary))
+    assert list_waiting(town.secretary) == [first]
+    sender.send(address, {})
+    assert list_waiting(town.secretary) == []
+    assert AuditEntry.objects.get(verb="registers.acknowledge").actor_id is None
+    be_refused()
+    end_membership(person=town.member.person, ground=Ending.MOVED_OUT, on=DAY, because="调离", by=SEED)
+    assert list_waiting(town.secretary) == []
 
 
 def test_a_program_records_the_letter_and_the_receipt_and_another_confirms(town, transfers):

@@ -1,6 +1,6 @@
 """The procedure of registers in which a step moves a member."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
@@ -13,6 +13,7 @@ from taizhang.domain.procedures.transfers.actions.letters import update_letters
 from taizhang.domain.procedures.transfers.actions.moves import make_move, require_move, undo_move
 from taizhang.domain.procedures.transfers.checks import find_letter_doubts, find_transfer_faults
 from taizhang.domain.procedures.transfers.letters import find_reception_field
+from taizhang.domain.procedures.transfers.refusals import drop_settled_refusals
 from taizhang.domain.procedures.transfers.shapes import find_shape, is_about_transfers
 from taizhang.domain.procedures.transfers.turns import address_letters
 from taizhang.domain.registers.calculation.states import EntryState
@@ -54,9 +55,17 @@ class TransferProcedure(RosterProcedure):
         """Let a receipt count from the day on which the member was received."""
         return find_reception_field(state, step)
 
+    def map_refusals(self, definition: RegisterDefinition) -> Mapping[str, StepDefinition]:
+        """Count the receiver's refusal, even if the receipt does not name it."""
+        shape = find_shape(definition)
+        return {
+            **super().map_refusals(definition),
+            **({shape.refused: shape.receipt} if shape and shape.refused else {}),
+        }
+
     def address_turns(self, turns: list[Turn], states: Sequence[EntryState], on: date) -> list[Turn]:
         """Ask the receiving branch to answer a letter, instead of asking its sender for the receipt."""
-        return address_letters(turns, states, on)
+        return address_letters(drop_settled_refusals(turns, states, on), states, on)
 
 
 class TransferEntryRules(RosterEntryRules):

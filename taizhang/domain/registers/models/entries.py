@@ -98,7 +98,7 @@ class Entry(BaseModel):
     has_moved = models.BooleanField(default=False, db_default=False)  # spares the others a query for their moves
     ending = models.CharField(max_length=12, blank=True, default="", db_default="")  # why it closed without a step
     ended_on = models.DateField(null=True)
-    ended_at = models.DateTimeField(null=True)
+    ended_at = models.DateTimeField(null=True)  # Without an `ending`, it is when a refusal was acknowledged.
     ended_by_hand = models.BooleanField(default=False, db_default=False)  # and not because of the roster
     successors = models.JSONField(
         null=True

@@ -18,11 +18,12 @@ from taizhang.domain.registers.definitions.fillers import POSTS, Filler
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import list_reserved_fields
-from taizhang.domain.registers.models import Entry, LogRow, Turn, TurnKind
+from taizhang.domain.registers.models import Entry, LogRow, StepTaken, Turn, TurnKind
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.procedure import group_by_procedure
 from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.owners import PREPARATION, Owner, Owners
+from taizhang.domain.registers.steps.refusals import find_open_refusal, find_reserved_request
 from taizhang.domain.registers.steps.returns import find_returned_rows
 from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.domain.reviews.models import Submission
@@ -119,7 +120,19 @@ def _list_owed(matter: _Matter) -> list[Turn]:
         turn.remark_zh = alert.sentence.zh
         turn.remark_en = alert.sentence.en
         turns[alert.action] = turn
+    if refusal := find_open_refusal(state):
+        turns[refusal.step] = _ask_about_refusal(matter, refusal)
     return [turn for turn in turns.values() if turn.starts_on != date.max]
+
+
+def _ask_about_refusal(matter: _Matter, refusal: StepTaken) -> Turn:
+    """Ask the sender to deal with a refusal. Unlike other returned work it is not handed over, since nobody waits."""
+    state = matter.state
+    request = find_reserved_request(state, refusal)
+    owner = matter.owners.find(state, request) if request else matter.owners.find_nearest(state, None)
+    details = {"subject_id": refusal.pk, "remark_zh": refusal.note}
+    author_id = None if request else state.entry.added_by_person_id
+    return matter.address(owner, TurnKind.RETURNED_STEP, refusal.step, author_id=author_id, **details)
 
 
 def _list_lately_returned(state: EntryState) -> Iterator[StepDefinition]:

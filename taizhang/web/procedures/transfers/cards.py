@@ -15,7 +15,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.remarks import label_step
-from taizhang.web.decisions import Answer, Decision, Part
+from taizhang.web.decisions import Act, Answer, Decision, Part
 from taizhang.web.orgs.people.additions import membership_context
 from taizhang.web.procedures.roster.cards import RosterCard
 from taizhang.web.procedures.transfers.lookups import get_shape, is_only_receiver, is_receiver
@@ -73,6 +73,12 @@ class TransferCard(RosterCard):
         shape = self.shape
         has_failed = not self.state.taken.keys().isdisjoint((shape.refused, shape.expired, shape.withdrawn))
         return self.may_edit and (has_failed or bool(self.letter and self.letter.has_expired))
+
+    def list_retries(self) -> list[Act]:
+        """Offer a new letter for the same member."""
+        query = {"direction": self.direction.value, "member": self.state.entry.values.get(self.shape.member, "")}
+        address = reverse("registers:new", args=[self.state.definition.code], query=query)
+        return [Act(gettext("Issue a new letter"), address)] if self.may_reissue else []
 
     def may_take(self, step: StepDefinition) -> bool:
         """Check whether the reader is offered the form of a step."""

@@ -1,5 +1,6 @@
 """The answers that a reader can give to what waits in an entry. Its own page and the to-do page offer the same."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from django.urls import reverse
@@ -7,11 +8,14 @@ from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words, join_sentences
 from taizhang.core.reasons import REGISTER_REASON
+from taizhang.domain.access import policy
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_steps_ahead
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.steps.refusals import find_open_refusal
+from taizhang.domain.registers.turns.filters import find_turns
 from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
 from taizhang.web.registers.entries.step_card import StepCard
 from taizhang.web.registers.entries.step_forms import StepForm
@@ -71,6 +75,23 @@ def offer_step(card: StepCard, form: StepForm) -> Decision:
         has_files=True,
     )
     return build_decision(state, effect, None, answer_form)
+
+
+def offer_acknowledgement(card: StepCard) -> Decision | None:
+    """Offer the sender to put a refused entry away, while it is on their to-do list."""
+    state = card.state
+    request = card.request
+    refusal = find_open_refusal(state) if card.may_write else None
+    if refusal is None:
+        return None
+    turns = find_turns(policy.held(request.account, request.today), request.account.person_id, request.today)
+    if not turns.filter(subject_id=refusal.pk).exists():
+        return None
+    answers = [Answer(gettext("Noted"), "acknowledge", needs_reason=False)]
+    form = AnswerForm(reverse("registers:acknowledgement", args=[state.entry.pk]), answers, reason_name="")
+    decision = build_decision(state, gettext("This takes the refusal off the to-do list."), refusal.at, form)
+    retries = Part("registers/answers/retries.html", {"retries": card.list_retries()})
+    return replace(decision, text=refusal.note, author=refusal.by_name, content=retries)
 
 
 def name_step_button(card: StepCard, form: StepForm, received: StepTaken | None) -> str:

@@ -30,7 +30,7 @@ from taizhang.domain.registers.steps.rules import cite, find_authors, list_excus
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.validation import missing_from
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.decisions import Decision
+from taizhang.web.decisions import Act, Decision
 from taizhang.web.registers.entries.decisions import find_concealed_steps
 from taizhang.web.registers.entries.editing import write_initial
 from taizhang.web.registers.entries.meetings import MeetingForm
@@ -218,6 +218,10 @@ class StepCard:
     def has_warning(self) -> bool:
         """Whether the procedure shows a warning of its own, in which case the heading has no light."""
         return False
+
+    def list_retries(self) -> list[Act]:
+        """List the ways to begin again after an entry has failed."""
+        return []
 
     def name_entry(self, facts: Facts) -> str:
         """Return the title of the entry's page. `facts` are its details, each with `code`, `name` and `value`."""

@@ -20,12 +20,18 @@ from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.steps.owners import describe_turns
 from taizhang.domain.registers.steps.progress import list_returns
+from taizhang.domain.registers.steps.refusals import find_refusal
 from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.web import additions
 from taizhang.web.registers.endings import find_ended, render_choice
-from taizhang.web.registers.entries.answers import name_step_button, offer_review, offer_row_review
+from taizhang.web.registers.entries.answers import (
+    name_step_button,
+    offer_acknowledgement,
+    offer_review,
+    offer_row_review,
+)
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.editing import hold_entries
 from taizhang.web.registers.entries.forms import NewEntryForm
@@ -89,6 +95,8 @@ def render_entry(
         "includes": find_pages(state.definition).includes,
         "alerts": list_alerts(state),
         "returns": list_returns(state),
+        "refusal": find_refusal(state),
+        "acknowledgement": offer_acknowledgement(steps),
         "undone": find_undone(state) if steps.may_write else None,
         "proposed": list_proposed(state, show),
         "shown": show,

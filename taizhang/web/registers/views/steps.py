@@ -9,6 +9,7 @@ from django.utils.translation import gettext
 from taizhang.core.language import in_words
 from taizhang.domain.records.evidence import served
 from taizhang.domain.registers.actions.steps.days import correct_step_day
+from taizhang.domain.registers.actions.steps.refusals import acknowledge_refusal
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, undo_step
 from taizhang.domain.registers.actions.steps.submissions import record_steps
 from taizhang.domain.registers.calculation.states import load_states
@@ -121,6 +122,14 @@ def step_return(request: PageRequest, key: UUID) -> HttpResponse:
     else:
         announce_outcome(request, step.entry, [])
     return see_other(reverse("registers:entry", args=[step.entry_id]))
+
+
+@page(WRITE, methods=("POST",))
+def refusal_acknowledgement(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take a refused entry off the to-do list."""
+    acknowledge_refusal(entry=get_entry(request, key, WRITE, parties=True), by=request.by)
+    show_message(request, gettext("The refusal is no longer on the to-do list."))
+    return see_other(reverse("registers:entry", args=[key]))
 
 
 def _name_step(taken: StepTaken) -> str:

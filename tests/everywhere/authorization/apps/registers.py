@@ -228,7 +228,7 @@ rows("people.edit", "procedures:arrivals")
 rows("people.edit", "procedures:receiving", "procedures:refusal", keys=arrival)
 rows("registers.view", "registers:entry", "api:register_entry", keys=entry)
 rows("registers.write", "procedures:people", "registers:changing", "registers:removal", "registers:restoring",
-     "registers:steps", keys=entry)  # fmt: skip
+     "registers:steps", "registers:acknowledgement", keys=entry)  # fmt: skip
 rows("registers.write", "api:register_entry_change", keys=entry, body=corrected, json=True)
 rows("registers.write", "api:register_step", keys=entry, body=taken, json=True)
 rows("registers.write", "api:register_log_rows", keys=entry, body=logged, json=True)

@@ -20,9 +20,11 @@ from taizhang.domain.procedures.transfers.agreement import Comparison, Places, P
 from taizhang.domain.procedures.transfers.registers import find_transfer_register, find_transfer_versions
 from taizhang.domain.procedures.transfers.roster import Move, find_changed_members, load_histories
 from taizhang.domain.procedures.transfers.shapes import TransferShape, is_about_transfers
+from taizhang.domain.registers.actions.effects.turns import update_turns
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.catalogue.versions import attach_versions
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.steps.refusals import find_refusal
 
 TRANSFER = "people.transfer"
 OF_ENTRIES = (
@@ -54,6 +56,21 @@ def reconcile_transfers(changed: ActionChanges) -> None:
     entered = _list_entered_moves([] if written else changed.notes)  # A step records its own move.
     plan = _plan(transfers, entered, changed, places)
     record_roster_transfers(plan=plan, register=find_transfer_register(shapes, by.on), places=places, by=by)
+    _update_refusals(transfers, by)
+
+
+def restore_refusals(changed: ActionChanges) -> None:
+    """Ask again about a refusal if the letter that had settled it is removed."""
+    removed = _list_written_entries(changed.notes, ("registers.remove",))
+    shapes = find_transfer_versions(changed.by.on) if removed else {}
+    if people := _find_members(removed, shapes) if shapes else ():
+        _update_refusals(_lock_transfers(people, shapes, Places(changed.by.on), changed.by), changed.by)
+
+
+def _update_refusals(transfers: Mapping[UUID, list[Transfer]], by: Actor) -> None:
+    """Update the turns of refused letters, which a new letter or a move settles without touching them."""
+    if keys := [transfer.entry.pk for own in transfers.values() for transfer in own if find_refusal(transfer.state)]:
+        update_turns(Entry.objects.filter(pk__in=keys), by)
 
 
 def _plan(
@@ -69,11 +86,11 @@ def _plan(
     return plan
 
 
-def _list_written_entries(notes: Sequence[Note]) -> list[UUID]:
+def _list_written_entries(notes: Sequence[Note], verbs: Collection[str] = OF_ENTRIES) -> list[UUID]:
     keys = []
     for note in notes:
         entry = note.subject
-        if note.verb in OF_ENTRIES and isinstance(entry, Entry) and is_about_transfers(entry.register.readable):
+        if note.verb in verbs and isinstance(entry, Entry) and is_about_transfers(entry.register.readable):
             keys += [entry.pk, *note.subjects]
     return keys
 

@@ -29,6 +29,7 @@ from taizhang.domain.registers.models import (
     StepTaken,
     Turn,
 )
+from taizhang.domain.registers.steps.refusals import find_open_refusal
 from taizhang.domain.registers.turns.turns import calculate_turns
 from taizhang.domain.reviews.models import Submission
 
@@ -125,7 +126,8 @@ def _store(keys: list[UUID], states: Sequence[EntryState], on: date) -> None:
 
 def _is_settled(state: EntryState) -> bool:
     """Check whether an entry can have no turn, so that its owners need not be looked up."""
-    return state.closed and not (state.next_steps or state.waiting or state.correction or state.definition.logs)
+    is_pending = state.next_steps or state.waiting or state.correction or find_open_refusal(state)
+    return state.closed and not (is_pending or state.definition.logs)
 
 
 def _identify(turns: Iterable[Turn]) -> set[tuple[UUID, object]]:

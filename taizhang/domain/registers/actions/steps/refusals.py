@@ -1,0 +1,25 @@
+"""Take a refusal off its sender's to-do list."""
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor, system_actor
+from taizhang.domain.registers.actions.effects.progress import load_state
+from taizhang.domain.registers.actions.entries.entries import lock_entry
+from taizhang.domain.registers.entries.rights import Rights, require_keeper
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.steps.refusals import find_open_refusal, find_reserved_request
+
+
+@action
+def acknowledge_refusal(*, entry: Entry, by: Actor) -> None:
+    """Put a refused entry away. Nothing says who did, because that would tell who has read the refusal."""
+    state = load_state(lock_entry(entry), by)
+    refusal = find_open_refusal(state)
+    if refusal is None:
+        return
+    if request := find_reserved_request(state, refusal):
+        Rights.of(by, [entry.organization_id]).require_step(state.entry, request)
+    else:
+        require_keeper([state.entry], by)
+    state.entry.ended_at = max(by.at, refusal.at)
+    state.entry.save(update_fields=["ended_at"])
+    note(Note("registers.acknowledge", state.entry, system_actor(by.at, by.channel)))
