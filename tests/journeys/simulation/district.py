@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from random import Random
 from typing import Any, TypeVar
 from uuid import UUID
@@ -61,8 +61,12 @@ class District:
     reversed: set[UUID] = field(default_factory=set)  # the sources of points that an office has reversed
     cash: Counter[UUID] = field(default_factory=Counter)  # what each organisation holds
     locks: dict[Period, LockedPeriod] = field(default_factory=dict)
+    unlocked_until: date = date.min  # The duties of an unlocked period catch up only at night.
     keeps_procedures: bool = False  # It has adopted the registers of admission and transfers.
     letters: set[UUID] = field(default_factory=set)  # the entries of all that were issued or brought along
+    confirmers: dict[tuple[UUID, datetime], str] = field(
+        default_factory=dict
+    )  # of receipts, by entry and time of entry
     admitted_on_roster: set[UUID] = field(default_factory=set)  # before their cases said so
     unadmitted: dict[UUID, Member] = field(default_factory=dict)  # their admissions were undone
     imported_departures: dict[UUID, UUID] = field(default_factory=dict)  # the member of each import

@@ -23,6 +23,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.system import isolation
 from tests.journeys.simulation.checks import (
     balances,
+    confirmations,
     indicators,
     locks,
     outcomes,
@@ -47,6 +48,7 @@ AFTER_EACH_EVENT = (
     waiting.check_queues,
     procedures.check_transfers,
     procedures.check_admissions,
+    confirmations.check_transfer_duties,
 )
 AFTER_EACH_MONTH = (balances.check_money, balances.check_return, waiting.check_notices)
 # These checks request pages or count day by day. They take turns, so that most of the time goes to events.
@@ -57,6 +59,7 @@ IN_TURN = (
     (visibility.check_visibility, indicators.check_indicators),
 )
 AT_THE_END = (
+    confirmations.check_printed_confirmers,
     locks.check_all_printouts,
     locks.check_lock_is_named,
     visibility.check_refused_reveal,

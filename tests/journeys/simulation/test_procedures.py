@@ -21,10 +21,11 @@ lose_probationer undo_ending fill_vacancies
 issue_letter_inside refuse_letter issue_letter_inside accept_letter undo_transfer fill_vacancies
 leave_despite_letter undo_ending transfer_despite_letter fill_vacancies
 issue_letter_out enter_receipt import_departure undo_imported_departure fill_vacancies
-enter_receipt confirm_receipt
+confirm_receipt
 arrive_with_letter register_twice_with_case merge_records undo_merge
 merge_branches
 readmit fill_vacancies approve_confirmation
+issue_letter_out enter_receipt leave_despite_receipt confirm_receipt
 """
 
 
@@ -35,7 +36,8 @@ def test_procedure_and_roster_agree_after_each_kind_of_their_events(committing):
         for hour, name in enumerate(line.split(), start=10)
     ]
     script = Script(SEED, str(FIRST_DAY), "2018-09-29", steps)
-    outcome = live(script, only=["check_members", "check_transfers", "check_admissions", "check_audit_trail"])
+    checks = ["check_members", "check_transfers", "check_admissions", "check_audit_trail"]
+    outcome = live(script, only=[*checks, "check_transfer_duties", "check_printed_confirmers"])
     assert not outcome.failures, "\n".join(map(str, outcome.failures))
     kinds = [name for name, event in load_events().items() if event.is_of(OF_PROCEDURES)]
     assert not {*STORY.split(), *kinds} - set(outcome.happened), outcome.refused

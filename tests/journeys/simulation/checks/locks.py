@@ -32,6 +32,7 @@ def note_lock(district: District, period: Period, assessment: Assessment | None)
 
 def note_unlocking(district: District, period: Period) -> None:
     """Forget a lock. A quarter that was locked after its year now follows its own lock, but its results must stay."""
+    district.unlocked_until = max(district.unlocked_until, district.locked_until)
     periods = list(district.locks)
     del district.locks[period]
     for later in periods[periods.index(period) + 1 :]:

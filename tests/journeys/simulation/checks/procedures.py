@@ -24,6 +24,8 @@ def check_transfers(district: District) -> Problems:
             yield "nobody's transfer", str(case)
         elif case.steps.keys() & {"received", "arrived"}:
             listed[member.pk].append(_read_move(case))
+        elif move := find_move_under_review(case, member):
+            listed[member.pk].append(move)
         else:
             yield from _check_letter(district, case, member)
         if case.pk not in district.letters and ("letter" in case.steps or "name" in case.values):
@@ -44,6 +46,13 @@ def check_admissions(district: District) -> Problems:
             yield from compare("applicant's branch", case.branch, district.find_successor(case.branch), case)
     counts = Counter(case.person_id for case in cases if case.is_open)
     yield from compare("two open cases", [key for key in counts if counts[key] > 1], [], "the district")
+
+
+def find_move_under_review(letter: Case, member: Member) -> Move | None:
+    """Return the departure that was entered on the roster while the receipt of a letter waits."""
+    departures = [move for move in _list_moves(member) if letter.waiting and move[2] == OUTSIDE]
+    later = [move for move in departures if move[0] >= letter.steps["letter"]]
+    return next(iter(later or (departures[-1:] if member.ending else ())), None)
 
 
 def _check_case_of_member(case: Case, member: Member) -> Problems:

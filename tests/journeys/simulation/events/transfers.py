@@ -10,6 +10,7 @@ from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter
 from taizhang.domain.procedures.transfers.actions.letters import accept_member, refuse_member
 from taizhang.domain.registers.models import Entry, Register
 from tests.journeys.simulation.cases import TRANSFERS, Case, read_cases
+from tests.journeys.simulation.checks.procedures import find_move_under_review
 from tests.journeys.simulation.district import District, NoSubject, load_organization
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.events.admissions import revoke_step
@@ -39,7 +40,10 @@ def accept_letter(district):
     letter, member = _choose_letter(district, lambda letter: "branch" in letter.values)
     to = district.find_successor(letter.values["branch"])
     day = district.choose_day(after=letter.steps["letter"] - ONE_DAY)
-    accept_member(entry=Entry.objects.get(pk=letter.pk), on=day, by=district.secretary(to).by)
+    by = district.secretary(to).by
+    accept_member(entry=Entry.objects.get(pk=letter.pk), on=day, by=by)
+    if by.person_id != letter.find_step("letter").by_person_id:
+        _note_confirmer(district, letter, by.name)
     member.move(to, day)
     district.note_correction(day)
 
@@ -51,7 +55,7 @@ def refuse_letter(district):
     refuse_member(entry=Entry.objects.get(pk=letter.pk), because=BECAUSE, by=secretary.by)
 
 
-@event(2, then="confirm_receipt")
+@event(2, then="confirm_receipt leave_despite_receipt")
 def enter_receipt(district):
     letter, member = _choose_letter(district, lambda letter: "branch" not in letter.values and not letter.waiting)
     values = {"received_on": district.choose_day(after=letter.steps["letter"] - ONE_DAY)}
@@ -60,11 +64,22 @@ def enter_receipt(district):
 
 @event(2, then="correct_ending undo_ending")
 def confirm_receipt(district):
+    letter = district.choose(case for case in read_cases(TRANSFERS) if case.is_open and case.waiting)
+    member = district.members[letter.person_id]
+    office = district.office(district.find_successor(letter.branch))
+    office.send(f"registers/steps/{letter.find_step('received').pk}/confirmation")
+    _note_confirmer(district, letter, office.by.name)
+    if not find_move_under_review(letter, member):
+        day = date.fromisoformat(letter.values["received_on"])
+        member.leave(day, "moved_out")
+        district.note_correction(day)
+
+
+@event(1, then="confirm_receipt undo_ending")
+def leave_despite_receipt(district):
     letter, member = _choose_letter(district, lambda letter: letter.waiting)
-    district.office(member.branch).send(f"registers/steps/{letter.find_step('received').pk}/confirmation")
-    day = date.fromisoformat(letter.values["received_on"])
-    member.leave(day, "moved_out")
-    district.note_correction(day)
+    end_membership(district, member, "moved_out")
+    assert not letter.find_step("received").confirmed, "The roster has confirmed a receipt that was waiting."
 
 
 @event(1)
@@ -150,10 +165,17 @@ def _issue(district: District, member: Member, **values: str) -> None:
     district.letters.add(UUID(answer["id"]))
 
 
+def _note_confirmer(district: District, letter: Case, name: str) -> None:
+    district.confirmers[letter.pk, letter.find_step("received").at] = name
+
+
 def _invent_number(district: District) -> str:
     return f"第{district.random.randrange(10**6)}号"
 
 
 def _choose_letter(district: District, condition: Callable[[Case], object] = bool) -> tuple[Case, Member]:
-    letter = district.choose(case for case in read_cases(TRANSFERS) if case.is_open and condition(case))
+    letters = (case for case in read_cases(TRANSFERS) if case.is_open and condition(case))
+    letter = district.choose(
+        case for case in letters if not find_move_under_review(case, district.members[case.person_id])
+    )
     return letter, district.members[letter.person_id]
