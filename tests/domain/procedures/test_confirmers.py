@@ -105,7 +105,7 @@ def test_accepting_ones_own_letter_confirms_nothing(cast, member, sender, is_con
     page = browser_of(cast.secretary).get(f"/registers/entries/{letter.pk}/").text
     assert read_duty(cast) == (is_confirmed, int(is_confirmed))
     assert (f"{office.name}审核" in page) == is_confirmed
-    assert ["未经他人审核" not in text for text in (page, print_entry(cast, letter))] == [is_confirmed] * 2
+    assert ["无他人审核记录" not in text for text in (page, print_entry(cast, letter))] == [is_confirmed] * 2
 
 
 def test_each_listed_transfer_satisfies_the_schema_and_a_parameter_selects_the_letters(cast, member):

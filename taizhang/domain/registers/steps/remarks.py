@@ -39,7 +39,7 @@ def list_remarks(state: EntryState, taken: StepTaken) -> list[str]:
     remarks = _list_irregularities(state, taken, with_late_entry=False)
     is_expected = step.review and taken.confirmed and not is_written_by_roster(state, taken)
     if is_expected and find_confirmer(state, taken) is None:
-        remarks.append(gettext("Entered without a review by a second person."))
+        remarks.append(gettext("Entered directly; no review by a second person is recorded."))
     if step.meeting and not taken.meeting_id:
         remarks.append(gettext("No meeting is named."))
     return remarks

@@ -23,6 +23,7 @@ from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken, Turn, TurnKind
 from taizhang.domain.registers.steps import outcomes
 from taizhang.domain.registers.steps.closures import find_receiver
+from taizhang.domain.registers.steps.confirmations import is_written_by_roster
 from taizhang.domain.registers.steps.owners import Owner, Owners, find_reviewers
 from taizhang.domain.registers.steps.phrases import mentions, rewrite, split_actor
 
@@ -108,6 +109,8 @@ def describe_returned(state: EntryState, step: StepDefinition, owner: Owner | No
 
 def describe_done(state: EntryState, step: StepDefinition, *, is_inside: bool = False) -> Sentence:
     """Say that a step counts, with its outcome: an approval, a refusal, a grade or an amount."""
+    if (taken := state.taken.get(step.code)) and is_written_by_roster(state, taken):
+        return Sentence(gettext("Entered on the roster"), Standing.DONE, step)
     shows_values = _shows_values(state, is_inside=is_inside)
     results = outcomes.list_results(state, step) if shows_values else []
     is_failure = is_stop(state.definition, step) or any(mentions("failure", result.zh) for result in results)

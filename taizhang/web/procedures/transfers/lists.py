@@ -145,9 +145,7 @@ def _name_destination(shape: TransferShape, row: Any) -> str:
 
 
 def _describe_state(viewpoint: Viewpoint, shape: TransferShape, step: Column, row: Any) -> str:
-    """Return the sentence of the entry, unless it was written for the sender or the roster had the move first."""
-    if not row.state.ending and any(taken.found_in_roster for taken in row.state.steps):
-        return pgettext("transfer", "Entered on the roster")
+    """Return the sentence of the entry, unless it was written for the sender."""
     if shape.refused in row.state.taken and viewpoint.find_side(row) is Direction.IN:
         return gettext("Reception refused")
     return str(step.of(row))
@@ -156,8 +154,10 @@ def _describe_state(viewpoint: Viewpoint, shape: TransferShape, step: Column, ro
 def _describe_on_paper(viewpoint: Viewpoint, shape: TransferShape, step: Column, row: Any) -> str:
     if row.state.ending:
         return gettext(GROUNDS[row.state.ending])
+    if any(taken.found_in_roster for taken in row.state.steps):
+        return pgettext("transfer", "Entered on the roster")
     is_received = not row.state.taken.keys().isdisjoint((shape.receipt.code, shape.arrived))
-    if is_received and not any(taken.found_in_roster for taken in row.state.steps):
+    if is_received:
         return pgettext("transfer", "Received")
     return _describe_state(viewpoint, shape, step, row)
 
