@@ -33,7 +33,7 @@ class Includes(NamedTuple):
     # On the page of an entry, which has the card under the name `steps`.
     entry_alerts: str = ""
     above_steps: str = ""
-    below_details: str = ""
+    under_more: str = ""
     # In the form of a new entry, and after that form or the one of a correction.
     above_fields: str = ""
     below_form: str = ""

@@ -149,7 +149,7 @@ SCRIPT_MODULES = {
     "[data-record] [data-suggested]": "js/record-title.js",
     "[data-record-days]": "js/record-days.js",
     "[data-record-roll]": "js/record-roll.js",
-    "[data-log-form]": "js/log-forms.js",
+    "[data-entry-folds]": "js/entry-folds.js",
     "[data-picker]": "js/picker.js",
     "[data-seek]": "js/seek-names.js",
     "[data-record-rows]": "js/record-rows.js",

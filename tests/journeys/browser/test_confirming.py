@@ -3,20 +3,26 @@
 from datetime import date
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry
+from taizhang.domain.registers.calculation.step_order import find_end
 from taizhang.domain.registers.models import Entry
-from tests.domain.registers.helpers import admit, take_all
-from tests.domain.registers.offices import Offices
+from tests.domain.registers.helpers import admit, state, take_all
+from tests.domain.registers.offices import Offices, acting
 from tests.journeys.browser.helpers import confirm, press
 from tests.support.factories.registers import entry, register, step_taken
+from tests.support.plugins.ready_pages import wait_until_ready
 from tests.support.scenarios.district import enter
+from tests.web.procedures.admission_helpers import hold_meeting, publish
 
 pytestmark = [pytest.mark.browser, pytest.mark.release]
 MAY = date(2018, 5, 18)
+NARROW = 720
+TWO_SCREENS = 2 * 844  # of a phone, in pixels
 
 
 def visit(screen: Page, live: str, found: Entry, account: Account | None = None, part: str = "") -> None:
@@ -25,22 +31,28 @@ def visit(screen: Page, live: str, found: Entry, account: Account | None = None,
     screen.goto(f"{live}/registers/entries/{found.pk}/{part}")
 
 
-def take(screen: Page, step: str, on: date = MAY, words: str = "", **values: str) -> None:
+def unfold(control: Locator) -> None:
+    """Open the folds around an input, the outermost first."""
+    for fold in control.locator("xpath=ancestor::details").all():
+        if fold.get_attribute("open") is None:
+            fold.locator("> summary").click()
+
+
+def take(screen: Page, step: str, on: date | None = MAY, words: str = "", **values: str) -> None:
     """Take a step on the page of its entry, unfolding it if it may never come or is somebody else's."""
     form = screen.locator(f'.tz-step-form[aria-label="{step}"]')
     form.wait_for(state="attached")  # the page may still be loading
-    screen.wait_for_load_state()
-    if not form.locator("[name=on]").is_visible():
-        screen.locator("details", has=form).locator("summary").first.click()
-    form.locator("[name=on]").fill(on.isoformat())
+    wait_until_ready(screen)
+    unfold(form)
+    if on:
+        form.locator("[name=on]").fill(on.isoformat())
     for name, value in values.items():
         if form.locator(f"select[name={name}]").count():
             form.locator(f"[name={name}]").select_option(value)
         else:
             form.locator(f"[name={name}]").fill(value)
     if words:
-        if not form.locator("[name=words]").is_visible():
-            form.locator("details:has([name=words]) > summary").click()
+        unfold(form.locator("[name=words]"))
         form.locator("[name=words]").fill(words)
     with screen.expect_navigation():
         form.locator("> button").click()
@@ -72,7 +84,8 @@ def test_a_centre_is_graded_paid_and_corrected(district, live, screen, photograp
 def pay(screen: Page, live: str, centre: Entry, offices: Offices) -> None:
     visit(screen, live, centre, offices.district)
     visit(screen, live, centre, part="?log=payments")
-    screen.locator("summary", has_text="批量填写").last.click()
+    screen.locator("summary", has_text="更多").click()
+    screen.get_by_role("link", name="批量填写").click()
     screen.locator("[name=payments-pasted]").fill("2018-05-17\t720000")
     screen.locator("form", has=screen.locator("[name=payments-pasted]")).get_by_role("button").click()
     expect(screen.locator("#step-subsidised")).to_contain_text("“奖补拨付”")  # nobody has confirmed the payment
@@ -95,7 +108,7 @@ def correct(screen: Page, live: str, centre: Entry, offices: Offices, photograph
     expect(screen.locator("main")).to_contain_text("金额（元，收回记负数）")
     photograph("centre-reopened")
     press(screen, "通过")
-    expect(screen.get_by_role("link", name="登记拨付", exact=True)).to_be_visible()
+    expect(screen.get_by_text("登记拨付", exact=True).first).to_be_visible()
     expect(screen.locator("main")).to_contain_text("180,000")
 
 
@@ -103,24 +116,43 @@ def count_votes(step: str) -> dict[str, str]:
     return {f"{step}-meeting-{name}": "5" for name in ("expected", "present", "yes")}
 
 
-def applicant(district, name: str) -> Entry:
+def applicant(district, name: str, on: date = MAY) -> Entry:
     mentors = [district.secretary.person.name, district.member.person.name]
     values = {"name": name, "born_on": "1995-03-04", "contacts": mentors, "sponsors": mentors}
-    return entry(register("joining-the-party"), district.first, **values)
+    return add_entry(register=publish(on), entry=EntryInput(district.first, values), by=acting(district.secretary, on))
 
 
-def test_an_applicant_is_a_full_member_three_years_later(district, live, screen, photograph, settings):
-    found = applicant(district, "刘新")
+def require_two_screens(screen: Page, step: str) -> None:
+    """Check that the whole page, as it opens, is short and has at most one main button."""
+    wait_until_ready(screen)
+    assert screen.locator("main .tz-button-primary:visible").count() <= 1, step
+    if screen.viewport_size["width"] < NARROW:
+        assert screen.evaluate("document.documentElement.scrollHeight") <= TWO_SCREENS, step
+
+
+@pytest.mark.parametrize("applied_on", [MAY, date(2026, 6, 1)], ids=["rules of 2014", "rules of 2026"])
+def test_an_applicant_is_a_full_member_two_years_later(district, live, screen, photograph, settings, applied_on):
+    settings.TODAY = applied_on
+    found = applicant(district, "刘新", applied_on)
     visit(screen, live, found, district.secretary)
     photograph("applicant")
-    years = {"applied": MAY, "trained": date(2019, 6, 3), "confirmed": date(2021, 5, 18)}
     for step in [each for each in found.register.definition.steps.values() if each.expected]:
-        settings.TODAY = on = years.get(step.code, settings.TODAY)
-        visit(screen, live, found, district.street_officer if step.owner else district.secretary)
-        votes = count_votes(step.code) if step.meeting and step.meeting.needs_vote else {}
-        take(screen, step.label.zh, on, "存支部档案", **votes)
+        progress = state(found, settings.TODAY)
+        waits = (find_end(progress, wait) for wait in (step.earliest, step.listed_from))
+        settings.TODAY = on = max(filter(None, (settings.TODAY, *waits)))
+        if step.meeting:
+            hold_meeting(district, step.meeting.kinds[0], on, f"讨论刘新同志{step.meeting.about[0]}事项")
+        accounts = [district.street_officer, district.secretary]
+        for account in reversed(accounts) if step.owner else accounts:
+            visit(screen, live, found, account)
+            require_two_screens(screen, step.code)
+        expect(screen.locator(f"#step-{step.code} .tz-button-primary")).to_be_visible()
+        take(screen, step.label.zh, None if step.meeting else on, "支部档案柜" if step.code == "applied" else "")
         if step.review and not step.owner:
-            confirm(screen, live, found, district.street_officer, district.secretary)
+            visit(screen, live, found, district.street_officer)
+            require_two_screens(screen, step.code)
+            press(screen, "通过")
+            expect(screen.locator(".tz-step-is-waiting")).to_have_count(0)
     assert Membership.objects.get(person__name="刘新", ends_on=None).standing == Standing.FORMAL
 
 

@@ -66,7 +66,7 @@ def test_a_link_opens_the_form_of_a_log_and_an_explanation_stays_on_the_screen(d
     grant = entry(register("grants", text=TEXT), district.street, date(2018, 4, 2), name="党员夜校", granted=1000)
     enter(page, live, district.district_officer)
     page.goto(f"{live}/registers/entries/{grant.pk}/")
-    form = page.locator("#log-payments [data-log-form]")
+    form = page.locator("#log-payments form")
     expect(form).to_be_hidden()
     page.goto(f"{page.url}#log-payments")
     expect(form).to_be_visible()

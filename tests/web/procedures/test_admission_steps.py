@@ -2,6 +2,8 @@
 
 from datetime import date
 from functools import partial
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 from django.conf import settings as django_settings
@@ -14,8 +16,6 @@ from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Person, Post
-from taizhang.domain.records.actions.records import submit_record
-from taizhang.domain.records.entry import BallotEntry, RecordEntry
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry
 from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step, undo_step
@@ -39,22 +39,17 @@ from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
+from tests.web.procedures.admission_helpers import CODE, hold_meeting, publish
 from tests.web.registers.every_job_helpers import User
 from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
 from tests.web.registers.helpers import at
 from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-CODE = "joining-the-party"
 NAME = "王小禾"
 PLACE = "支部档案柜"
-VOTERS = 9  # of the first branch
 MAY = date(2018, 5, 2)
 YEAR = 2026  # in which a journey under the revised rules begins
-
-
-def publish(on=DAY):
-    return register(text=find_supplied(on)[CODE].text)
 
 
 def describe_applicant(town):
@@ -78,19 +73,6 @@ def case(town):
     return build_case(town, "interviewed")
 
 
-def hold_meeting(town, kind, on, *questions, topics=()):
-    ballots = tuple(BallotEntry(question=question, yes=VOTERS - 1, abstain=1) for question in questions)
-    typed = RecordEntry(
-        organization_id=town.first.pk,
-        institutions=(kind,),
-        title="支部会议",
-        held_on=on,
-        ballots=ballots,
-        topics=topics,
-    )
-    return submit_record(entry=typed, by=acting(town.secretary, on))
-
-
 class Journey:
     """One applicant, each of whose steps is recorded on the page by the organisation whose turn it is."""
 
@@ -108,11 +90,15 @@ class Journey:
         django_settings.TODAY = date(YEAR + years, month, day)
         return django_settings.TODAY
 
-    def record(self, user, first, *following, **values):
-        """Send the form of a step, with today as the day of some further steps."""
+    def record(self, user, first, *following, together=False, **values):
+        """Send the form of a step, with today as the day of some further steps; `together` with a recorded meeting."""
         days = {f"{code}-on": django_settings.TODAY for code in following}
         assert self.list_turns()[first] == self.organizations[user].pk
-        user.open(at("entry", self.entry.pk)).send(at("steps", self.entry.pk), days | values, first)
+        page = user.open(at("entry", self.entry.pk)).page
+        if following or together:
+            page = user.open(page.xpath("//a[starts-with(., '一并登记')]/@href")[0]).page
+        assert not page.xpath("//input[@name='words'][not(ancestor::*[@hidden])]")  # The application named the place.
+        user.send(at("steps", self.entry.pk), days | values, first)
         self.forms += user is not self.office
 
     def become_activist(self):
@@ -133,12 +119,12 @@ class Journey:
     def become_candidate(self):
         day = self.move_to(1, 12, 15)
         hold_meeting(self.town, "L02", day, topics=(f"讨论发展对象人选{NAME}",))
-        self.record(self.branch, "trained", on=day)
+        self.record(self.branch, "trained", together=True, on=day)
         self.record(self.office, "candidate_reported")
-        self.record(self.branch, "posted", words=PLACE)
+        self.record(self.branch, "posted")
         self.move_to(2, 2, 20)
         self.record(self.branch, "candidate", "sponsors_named", "vetted")
-        assert standing(self.entry, "vetted").note == PLACE
+        assert standing(self.entry, "vetted").note == ""
         assert "已确定入党介绍人；待支部进行政治审查。" in self.branch.open(self.branch.address).page.text_content()
         assert not self.branch.page.xpath("//*[@name='vetted-papers'] | //textarea[@name='vetted-words']")
         assert not self.branch.page.xpath("//textarea[@name='reports-words']")
@@ -151,9 +137,12 @@ class Journey:
         self.record(self.office, "pre_examined")
         hold_meeting(self.town, "L01", self.move_to(2, 5, 16), "接收李四为预备党员", f"接收{NAME}为预备党员")
         self.record(self.branch, "form_filled", on=day, form_number="0000123")
+        assert "admitted" not in state(self.entry, django_settings.TODAY).taken  # Its meeting was not in sight.
+        self.record(self.branch, "admitted")
         day = self.move_to(2, 6, 12)
         assert "上级党委派人谈话 · " in self.office.open(at("entries", CODE)).page.text_content()
-        assert "会议记录尚待审核" in self.office.open(at("entry", self.entry.pk)).page.text_content()
+        both = at("entry", self.entry.pk) + "?step=interviewed&with=following"
+        assert "会议记录尚待审核" in self.office.open(both).page.text_content()
         self.record(self.office, "interviewed", "approved")
         group = create_group(organization=self.town.first, name="青年党小组", starts_on=DAY, by=SEED)
         self.move_to(2, 7, 1)
@@ -174,7 +163,7 @@ class Journey:
         assert receiver.page.xpath("//a[@href='/records/new/?institution=L01']")
         self.move_to(3, 5, 28)
         numbers = {f"confirmed-meeting-{name}": 5 for name in ("expected", "present", "yes")}
-        self.record(receiver, "confirmed", words=PLACE, **numbers)
+        self.record(receiver, "confirmed", **numbers)
         self.record(self.office, "confirmation_approved", "archived")
 
 
@@ -187,7 +176,7 @@ def test_the_branches_take_an_applicant_to_full_membership_in_few_forms(town, se
     journey.move_and_become_member()
     finished = state(journey.entry, settings.TODAY)
     member = Person.objects.get(name=NAME)
-    assert (finished.closed, journey.forms) == (True, 11)
+    assert (finished.closed, journey.forms) == (True, 12)
     assert (member.joined_on, member.confirmed_on) == (date(YEAR + 2, 5, 16), date(YEAR + 3, 5, 16))
     assert finished.taken["admitted"].meeting.question == f"接收{NAME}为预备党员"
     assert len({taken.meeting.record_id for taken in finished.steps if taken.meeting} - {None}) == 4
@@ -210,6 +199,9 @@ def test_a_program_of_the_branch_still_posts_every_step_with_only_its_day(town):
         if step.review:
             assert office.post(f"registers/steps/{taken.pk}/confirmation", {"id": new()}).status_code == 200
     assert Person.objects.get(name=NAME).confirmed_on == DAY
+    assert standing(case, "vetted").note == PLACE
+    paper = browser_of(town.secretary).get(at("document", case.pk), {"download": "paper-record"})
+    assert ZipFile(BytesIO(paper.getvalue())).read("word/document.xml").decode().count(PLACE) == 1
 
 
 def test_the_office_is_told_of_a_step_recorded_on_its_behalf_and_returns_it_and_the_one_before(town):

@@ -25,6 +25,7 @@ from taizhang.domain.registers.papers.rules import find_paper_rules
 from taizhang.domain.registers.papers.values import PERCENT_PLACES, FieldRow, mask_if_sealed, print_field
 from taizhang.domain.registers.steps.meetings.facts import describe_numbers
 from taizhang.domain.registers.steps.remarks import label_step, list_remarks
+from taizhang.domain.registers.steps.storage_places import list_storage_places, read_note
 from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
 from taizhang.domain.registers.values.units import (
@@ -269,19 +270,20 @@ def _print_step(printer: EntryPrinter, taken: StepTaken, keeper: str) -> list[st
     if meeting := printer.reader.details.meetings.get(taken.pk):
         remarks += [meeting.facts.title, meeting.facts.question, describe_numbers(meeting.facts)]
     confirmer = _join_lines(parts["office"], parts["confirmer"]) if taken.confirmed else gettext("Not confirmed yet")
-    note = mask_if_sealed(printer.state, _join_lines(*remarks, taken.note))
+    note = mask_if_sealed(printer.state, _join_lines(*remarks, read_note(printer.state, taken)))
     return [label_step(printer.state, taken), parts["day"], parts["by"], confirmer, note]
 
 
 def _build_files(printer: EntryPrinter) -> Table:
     """List what belongs in the entry's file by its steps so far, and what was attached or noted."""
     rows = []
+    places = list_storage_places(printer.state.definition, printer.state.taken)  # The table of steps has them.
     for taken in printer.state.steps:
         step = printer.state.definition.steps.get(taken.step)
         names = printer.reader.details.file_names.get(taken.pk, [])
         if step and (step.evidence or names):
             label = label_step(printer.state, taken) if taken.confirmed else _mark_waiting(step.label.zh)
-            filed = mask_if_sealed(printer.state, _join_lines(*names, taken.note))
+            filed = mask_if_sealed(printer.state, _join_lines(*names, "" if taken.note in places else taken.note))
             rows.append((label, _join_lines(*(paper.zh for paper in step.evidence)), filed))
     return _build((gettext("Step"), gettext("Papers to file"), gettext("Attachments and remarks")), rows, (3, 4, 4))
 

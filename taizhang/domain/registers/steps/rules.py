@@ -30,6 +30,7 @@ from taizhang.domain.registers.steps.handovers import Sides, refuse_moved_deadli
 from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.progress import find_undoable
+from taizhang.domain.registers.steps.storage_places import needs_papers
 from taizhang.domain.registers.values.validation import missing, missing_from
 from taizhang.kernel.errors import N_, Refused
 
@@ -182,9 +183,9 @@ def require_values(state: EntryState, step: StepDefinition) -> None:
         )
 
 
-def require_papers(step: StepDefinition, given: bool) -> None:
+def require_papers(state: EntryState, step: StepDefinition, given: bool) -> None:
     """Refuse a step without its papers: as files, or as a note on where they are kept."""
-    if step.needs_papers and not given:
+    if not given and needs_papers(state.definition, step, state.taken, is_first=not state.taken):
         raise Refused(
             N_("“{step}” needs its papers: {papers}."),
             N_("Write where they are kept.")

@@ -13,6 +13,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.values.written_texts import give_out
 from taizhang.kernel.identity import mask_numbers
+from taizhang.web.procedures.admission.cards import AdmissionCard
 from taizhang.web.procedures.admission.forms import ApplicantChangeForm, ApplicantForm
 from taizhang.web.procedures.admission.lists import AdmissionSelection, arrange_applicants
 from taizhang.web.procedures.admission.matches import list_matches
@@ -27,8 +28,9 @@ from taizhang.web.ui.pages import PageRequest
 
 
 class AdmissionPages(RosterPages):
-    """Lets the list of any admission be narrowed to those who were admitted in a year."""
+    """Has the card of an admission, and lets its list be narrowed to those who were admitted in a year."""
 
+    card_class = AdmissionCard
     selection_class = AdmissionSelection
 
 

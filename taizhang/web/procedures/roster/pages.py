@@ -7,5 +7,5 @@ from taizhang.web.registers.procedure_pages import Includes, ProcedurePages
 class RosterPages(ProcedurePages):
     """Shows on the page of an entry what has become of its people."""
 
-    includes = Includes(entry_alerts="procedures/people_alerts.html", below_details="procedures/people_forms.html")
+    includes = Includes(entry_alerts="procedures/people_alerts.html", under_more="procedures/people_forms.html")
     card_class = RosterCard

@@ -1,5 +1,6 @@
 """What the two sides of a transfer see and can do on its page."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.forms import Form
@@ -15,6 +16,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.remarks import label_step
+from taizhang.domain.registers.steps.sentences import Sentence
 from taizhang.web.decisions import Act, Answer, Decision, Part
 from taizhang.web.orgs.people.additions import membership_context
 from taizhang.web.procedures.roster.cards import RosterCard
@@ -63,11 +65,6 @@ class TransferCard(RosterCard):
         return form
 
     @property
-    def is_own_turn(self) -> bool:
-        """Whether the entry waits for the reader."""
-        return super().is_own_turn or (self.answer is not None and not self.may_edit)
-
-    @property
     def may_reissue(self) -> bool:
         """Whether the reader can replace a letter that has ended without a move, or has expired."""
         shape = self.shape
@@ -107,6 +104,15 @@ class TransferCard(RosterCard):
         """Call a transfer by its member."""
         member = next((fact["value"] for fact in facts if fact["code"] == self.shape.member), None)
         return member or super().name_entry(facts)
+
+    def describe_entry(self) -> Sentence:
+        """Say how the transfer stands, and to a receiver who refused it that this was its own answer."""
+        sentence = super().describe_entry()
+        step = sentence.step
+        is_refused = step and step.code == self.shape.refused and step.code in self.state.taken
+        if is_refused and is_only_receiver(self.request, self.state.entry):
+            return replace(sentence, text=gettext("Reception refused"))
+        return sentence
 
     def name_step(self, step: StepDefinition, taken: StepTaken | None = None) -> str:
         """Name a step. The register words a refusal as the sender sees it."""

@@ -100,7 +100,7 @@ def name_step_button(card: StepCard, form: StepForm, received: StepTaken | None)
     steps = card.state.definition.steps
     if step.review and not step.owner:
         return gettext("Submit “{step}” for confirmation").format(step=in_words(step.label))
-    if form.sections[1:] and any(other.owner for other in steps.values()):
+    if form.shows_following:
         return gettext("Record the dated steps")
     if received and not card.find_owner(step).is_party and (step.filled_by or steps[received.step].party):
         return pgettext("decision", "Approve")

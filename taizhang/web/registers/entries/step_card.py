@@ -17,7 +17,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_returned
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.dependants import list_dependants
-from taizhang.domain.registers.entries.keepers import find_keeper, list_moves
+from taizhang.domain.registers.entries.keepers import list_moves
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
@@ -27,6 +27,8 @@ from taizhang.domain.registers.steps.owners import Owner, Owners
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.steps.returns import list_returnable
 from taizhang.domain.registers.steps.rules import cite, find_authors, list_excused_steps
+from taizhang.domain.registers.steps.sentences import Sentence, Standing, describe_state, describe_waiting
+from taizhang.domain.registers.steps.storage_places import list_storage_places, read_note
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.validation import missing_from
 from taizhang.kernel.errors import N_, Refused
@@ -34,7 +36,7 @@ from taizhang.web.decisions import Act, Decision
 from taizhang.web.registers.entries.decisions import find_concealed_steps
 from taizhang.web.registers.entries.editing import write_initial
 from taizhang.web.registers.entries.meetings import MeetingForm
-from taizhang.web.registers.entries.step_forms import DayForm, Section, StepForm, build_sections, list_run
+from taizhang.web.registers.entries.step_forms import FOLLOWING, DayForm, Section, StepForm, build_sections, list_run
 from taizhang.web.registers.entries.step_lookups import may_decide
 from taizhang.web.registers.lookups import holds_over
 from taizhang.web.ui.formats import format_day
@@ -77,10 +79,9 @@ class StepCard:
         owner = self.find_owner(step).organization_id
         return self.may_take(step) and any(grant.organization_id == owner for grant in self.rights.grants)
 
-    @property
-    def is_own_turn(self) -> bool:
-        """Whether the entry waits for a step of the reader."""
-        return any(self.is_own(step) for step in self._owners.list_expected_steps(self.state))
+    def describe_waiting(self, step: StepDefinition) -> str:
+        """Say who is to take a step."""
+        return describe_waiting(self.state, step, self.find_owner(step), is_inside=True).text
 
     def may_take(self, step: StepDefinition) -> bool:
         """Check whether the reader takes a step, and can enter all that it still needs."""
@@ -129,6 +130,21 @@ class StepCard:
             return refused
         steps = (step for step in self.state.next_steps if step.code not in refused and self.may_take(step))
         return {step.code: build_step_form(self, step) for step in steps} | refused
+
+    @property
+    def has_other_refusal(self) -> bool:
+        """Whether the refused form is one that the procedure has added."""
+        return not isinstance(self.refused, StepForm | DayForm | None)
+
+    @property
+    def storage_place(self) -> str:
+        """Where the papers were last said to be kept."""
+        places = list_storage_places(self.state.definition, self.state.taken)
+        return places[-1] if places else ""
+
+    def read_note(self, taken: StepTaken) -> str:
+        """Return the note of a step, unless it only repeats where the papers are kept."""
+        return read_note(self.state, taken)
 
     def find_day_form(self, taken: StepTaken) -> DayForm | None:
         """Return the form that corrects the day of a step, if the reader can."""
@@ -223,6 +239,12 @@ class StepCard:
         """List the ways to begin again after an entry has failed."""
         return []
 
+    def describe_entry(self) -> Sentence:
+        """Say how the entry stands; nothing of one that was removed."""
+        if self._entry.removed_at:
+            return Sentence("", Standing.STOPPED)
+        return describe_state(self.state, is_today=self.request.on == self.request.today, is_inside=True)
+
     def name_entry(self, facts: Facts) -> str:
         """Return the title of the entry's page. `facts` are its details, each with `code`, `name` and `value`."""
         return self._entry.name
@@ -247,6 +269,10 @@ class StepCard:
         """Return the codes of the fields for which the form of a step does not ask."""
         return ()
 
+    def list_seldom_columns(self) -> Collection[str]:
+        """Return the codes of the optional fields of logs for which a form asks only under “More”."""
+        return ()
+
     def propose_values(self, step: StepDefinition) -> dict[str, Any]:
         """Return values for the empty fields of a step's form, by their codes and as an entry stores them."""
         return {}
@@ -261,16 +287,20 @@ def build_step_form(card: StepCard, step: StepDefinition, *, is_sent: bool = Fal
     state = card.state
     is_new_round = step.code in state.taken
     data = request.POST if is_sent else None
+    extra = request.GET.get("with", "") if request.GET.get("step") == step.code else ""
     sections = [
         _add_meeting(card, section, data, is_first=section.step is step) for section in _list_sections(card, step)
     ]
+    meetings = {section.step.code: section.meeting for section in sections[1:] if section.meeting}
+    held = [code for code, meeting in meetings.items() if "source" in meeting.initial]
+    if extra != FOLLOWING:
+        for code in held:
+            meetings[code].initial = {}  # No step is recorded unseen.
     fields = {field.code: field for section in sections for field in section.fields}
     stored = {code: value for code, value in state.entry.values.items() if code in fields and not is_new_round}
     initial = write_initial(fields, stored, find_names(fields.values(), [stored], request.on) if stored else {})
     returned = find_returned(state, step.code)
-    is_past = any(section.meeting and section.meeting.names_record for section in sections[1:])
-    initial[sections[0].name("on")] = returned.on if returned else None if is_past else request.today
-    initial |= {section.name("words"): _propose_place(state, section) for section in sections}
+    initial[sections[0].name("on")] = returned.on if returned else None if held else request.today
     if returned:
         initial[sections[0].name("words")] = returned.note
     form = StepForm(
@@ -282,6 +312,12 @@ def build_step_form(card: StepCard, step: StepDefinition, *, is_sent: bool = Fal
         organization=card.rights.find_own_party(state.entry) or state.entry.organization_id,
         on=request.today,
     )
+    form.extra = extra
+    if held and not is_sent:
+        text = gettext("A meeting for “{step}” is already recorded, so enter the day on which this was really done.")
+        form.fields[sections[0].name("on")].help_text = text.format(
+            step=in_words(state.definition.steps[held[0]].label)
+        )
     if returned and (names := gettext(", ").join(file.name for file in returned.files.all())):
         text = gettext("These files are kept unless you choose others: %(names)s")
         form.fields[sections[0].name("papers")].help_text = text % {"names": names}
@@ -311,22 +347,6 @@ def _propose_values(card: StepCard, sections: Sequence[Section]) -> dict[str, An
     return write_initial(fields, values, find_names(fields.values(), [values], state.on)) if values else {}
 
 
-def _propose_place(state: EntryState, section: Section) -> str:
-    """Return where a step's owner last said that the entry's papers are kept, if the form asks for that."""
-    steps = state.definition.steps
-    step = section.step
-    lacks_papers = step.needs_papers and not (section.meeting and section.meeting.names_record)
-    if not (step.place_only or (lacks_papers and any(other.place_only for other in steps.values()))):
-        return ""
-    noted = (row for code, row in state.taken.items() if row.note and code in steps and not row.before_start)
-    for taken in sorted(noted, key=lambda row: (steps[row.step].place_only, row.place), reverse=True):
-        other = steps[taken.step]
-        is_place = other.place_only or (other.needs_papers and "\n" not in taken.note and not taken.files.all())
-        if is_place and other.owner == step.owner and find_keeper(state, other.code) == state.entry.organization_id:
-            return taken.note
-    return ""
-
-
 def _is_far_off(card: StepCard, step: StepDefinition) -> bool:
     """Check whether a step waits for a later day, or for months that have not begun."""
     is_unbegun = step.earliest and step.earliest.months and step.earliest.after not in card.state.taken
@@ -353,5 +373,5 @@ def _list_sections(card: StepCard, first: StepDefinition) -> list[Section]:
     lacking = missing_from(fields.values(), state.entry.values, frozenset(earlier))
     lacking = [field for field in lacking if field.code not in others]
     left_out = others.union(field.code for field in lacking)
-    head, *following = build_sections(state.definition, run, left_out)
+    head, *following = build_sections(state.definition, run, left_out, state.taken)
     return [replace(head, fields=[*lacking, *head.fields]), *following]

@@ -17,6 +17,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.steps.beginnings import list_ordered_steps
+from taizhang.domain.registers.steps.storage_places import Taken, needs_papers, was_place_asked
 from taizhang.domain.registers.values.validation import ValuesRefused, missing
 from taizhang.kernel.errors import Refused
 from taizhang.web.registers.entries.meetings import MeetingForm
@@ -25,6 +26,8 @@ from taizhang.web.ui.forms import DayField, FilesField, add_refusal
 from taizhang.web.ui.pages import PageRequest
 
 MOST_FOLLOWING = 5
+FOLLOWING = "following"  # This and PLACE are the parts of a form that `?with=` can ask for.
+PLACE = "place"
 PARTS = ("on", "words", "papers")
 WHOLE = "with-values"  # a hidden input; a post without it changes only the values that it has
 PART_OF_REFUSAL = {
@@ -38,10 +41,12 @@ PART_OF_REFUSAL = {
 
 @dataclass(frozen=True, slots=True)
 class Section:
-    """A step with the fields that its part of a form asks for."""
+    """A step with the fields that its part of a form asks for. `asks_place`: where the entry's papers are kept."""
 
     step: StepDefinition
     fields: Sequence[FieldDefinition]
+    needs_papers: bool = False
+    asks_place: bool = False
     meeting: MeetingForm | None = None
 
     def name(self, part: str) -> str:
@@ -50,14 +55,22 @@ class Section:
 
 
 def build_sections(
-    definition: RegisterDefinition, steps: Iterable[StepDefinition], left_out: Collection[str]
+    definition: RegisterDefinition,
+    steps: Iterable[StepDefinition],
+    left_out: Collection[str],
+    taken: Taken | None = None,
 ) -> list[Section]:
-    """Give each step those of its fields that no step before it asks for."""
+    """Give each step those of its questions that no step before it asks; `taken` are the steps that already count."""
+    taken = taken or {}
     asked = set(left_out)
-    sections = []
+    is_place_asked = was_place_asked(definition, taken)
+    sections: list[Section] = []
     for step in steps:
-        sections.append(Section(step, [definition.fields[code] for code in step.fields if code not in asked]))
+        fields = [definition.fields[code] for code in step.fields if code not in asked]
+        is_needed = needs_papers(definition, step, taken, is_first=not (taken or sections))
+        sections.append(Section(step, fields, is_needed, step.place_only and (is_needed or not is_place_asked)))
         asked.update(step.fields)
+        is_place_asked = is_place_asked or is_needed or step.place_only
     return sections
 
 
@@ -90,6 +103,8 @@ def list_run(
 class SectionsForm(ValuesForm):
     """Values and consecutive steps. A step is recorded only if its day is filled in, or its meeting is chosen."""
 
+    extra = ""  # the part that the user has asked for under “More”
+
     def __init__(
         self, sections: Sequence[Section], others: Iterable[FieldDefinition], data: Any, **options: Any
     ) -> None:
@@ -116,6 +131,18 @@ class SectionsForm(ValuesForm):
         names = {name for section in sections for name in map(section.name, PARTS)}
         codes = {field.code for section in sections for field in section.fields}
         return self.is_bound and any(self[name].data for name in (names | codes).intersection(self.changed_data))
+
+    @property
+    def shows_following(self) -> bool:
+        """Whether the steps after the first were asked for, or something was entered for them."""
+        following = self.sections[1:]
+        return bool(following) and (self.extra == FOLLOWING or self.is_touched(following))
+
+    def shows_place(self, section: Section) -> bool:
+        """Check whether a step has an input for where the papers are kept."""
+        words = self[section.name("words")]
+        is_asked_for = self.extra == PLACE and section is self.sections[0]
+        return bool(section.asks_place or is_asked_for or words.value() or words.errors)
 
     def is_dated(self, section: Section) -> bool:
         """Check whether a step is to be recorded."""

@@ -16,9 +16,6 @@ from taizhang.domain.registers.steps.confirmations import find_confirmer
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.remarks import list_cautions, list_remarks
 
-FEW_LINES = 9  # A longer list folds the steps that are far from the present one.
-NEAR = 3
-
 
 @dataclass(frozen=True, slots=True)
 class StepLine:
@@ -61,15 +58,6 @@ class Stage:
         """Whether it is present, done or ahead."""
         return "present" if self.present else "done" if self.done else "ahead"
 
-    @property
-    def in_sight(self) -> tuple[int, int]:
-        """From where to where its lines are not folded."""
-        count = len(self.lines)
-        places = [place for place, line in enumerate(self.lines) if line.is_present]
-        if count <= FEW_LINES or not places:
-            return 0, count
-        return max(places[0] - NEAR, 0), min(places[-1] + NEAR + 1, count)
-
 
 def list_stages(state: EntryState) -> list[Stage]:
     """List the stages with their lines; a step outside the order stands where the entry was at its time."""
@@ -87,10 +75,22 @@ def list_stages(state: EntryState) -> list[Stage]:
     return [Stage(code, in_words(stage.label), grouped[code]) for code, stage in stages.items()]
 
 
-def choose_open_stages(stages: Sequence[Stage], asked: str) -> list[Stage]:
+def choose_open_stages(stages: Sequence[Stage], asked: Stage | None) -> list[Stage]:
     """Choose the stage that the reader asked for, else the present ones, else the last that was reached."""
+    if asked:
+        return [asked]
     reached = [stage for stage in stages if stage.done][-1:] or list(stages[:1])
-    return [stage for stage in stages if stage.code == asked] or [stage for stage in stages if stage.present] or reached
+    return [stage for stage in stages if stage.present] or reached
+
+
+def list_history(stages: Sequence[Stage], asked: Stage | None) -> list[StepLine]:
+    """List the steps of the open stages that are done. A stage that the reader asked for also has those ahead."""
+    if asked:
+        return [line for line in asked.lines if not line.is_present]
+    done = [line for stage in stages for line in stage.lines if line.state == "done"]
+    shown = [line for stage in choose_open_stages(stages, None) for line in stage.lines if line.state == "done"]
+    # The user who begins a stage needs the note and the papers of the step that led to it.
+    return shown or done[-1:]
 
 
 def _list_lines(state: EntryState) -> list[StepLine]:

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.forms import Form
 from django.utils import timezone
+from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.states import EntryState
@@ -65,6 +66,18 @@ class LogCard:
     def is_filled(self) -> bool:
         """Whether the proposed period has a row, which another one would replace."""
         return self.period is not None and any(row.on == self.period.first for row in self.rows)
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether it has no row, and none that waits."""
+        return not (self.rows or self.waiting)
+
+    @property
+    def add_label(self) -> str:
+        """The name of its form."""
+        if self.log.add_label:
+            return in_words(self.log.add_label)
+        return gettext("Fill in “{log}”").format(log=in_words(self.log.label))
 
     def find_day_field(self, definition: RegisterDefinition) -> FieldDefinition | None:
         """Return the field for the end of a round, if it only repeats the day of each row."""

@@ -18,7 +18,6 @@ from taizhang.domain.registers.actions.entries.entries import (
 from taizhang.domain.registers.actions.steps.submissions import begin_entry
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry, Register, StepTaken
-from taizhang.domain.registers.steps.owners import describe_turns
 from taizhang.domain.registers.steps.progress import list_returns
 from taizhang.domain.registers.steps.refusals import find_refusal
 from taizhang.domain.registers.turns.lights import list_alerts
@@ -34,11 +33,12 @@ from taizhang.web.registers.entries.answers import (
 )
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.editing import hold_entries
+from taizhang.web.registers.entries.focus import choose_focus, is_long
 from taizhang.web.registers.entries.forms import NewEntryForm
 from taizhang.web.registers.entries.meetings import MeetingCorrectionForm
 from taizhang.web.registers.entries.papers import build_paper_context
 from taizhang.web.registers.entries.saving import Saving
-from taizhang.web.registers.entries.step_lines import choose_open_stages, find_undone, list_stages
+from taizhang.web.registers.entries.step_lines import choose_open_stages, find_undone, list_history, list_stages
 from taizhang.web.registers.forms import LogForm
 from taizhang.web.registers.logs.cards import list_logs
 from taizhang.web.registers.lookups import (
@@ -68,7 +68,7 @@ from taizhang.web.ui.shortcuts import render_form
 
 @page(VIEW)
 def entry_page(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show an entry with its light, its next step, its steps and its logs."""
+    """Show how an entry stands and the form that is due, and below them its steps and its logs."""
     return render_entry(request, get_shown_entry(request, key))
 
 
@@ -85,12 +85,15 @@ def render_entry(
     show = partial(show_masked if state.definition.sensitive else show_value, names=find_entry_names(state))
     steps = build_card(request, state, step_form)
     stages = list_stages(state)
+    asked_stage = next((stage for stage in stages if stage.code and stage.code == request.GET.get("stage")), None)
+    present = [line for stage in stages for line in stage.lines if line.is_present]
+    logs = list_logs(request, state, log_forms or {}, steps.rights)
     context = {
         "entry": entry,
         "state": state,
         "definition": state.definition,
         "today": request.today,
-        "turn": "" if entry.removed_at else describe_turns([state], request.on)[entry.pk],
+        "sentence": steps.describe_entry(),
         "values": steps.mark_facts(list_reached_facts(state, show)),
         "includes": find_pages(state.definition).includes,
         "alerts": list_alerts(state),
@@ -108,9 +111,14 @@ def render_entry(
         "name_step_button": partial(name_step_button, steps),
         "came_from": find_origin(request, "") if request.method == "POST" else "",  # A refused form still leads onward.
         "stages": stages,
-        "open_stages": choose_open_stages(stages, request.GET.get("stage", "")),
+        "asked_stage": asked_stage,
+        "open_stages": choose_open_stages(stages, asked_stage),
+        "history": list_history(stages, asked_stage),
+        "present": present,
+        "focus": choose_focus(steps, present, logs),
+        "is_long": is_long(state.definition),
         "added": additions.read_lines(additions.entry_page.collect(request, entry)),
-        "logs": list_logs(request, state, log_forms or {}, steps.rights),
+        "logs": logs,
         **build_paper_context(request, state),
     }
     context |= {"meeting_correction": meeting_correction} if meeting_correction else {}

@@ -86,7 +86,8 @@ def take_step(
     require_eligible(state, definition, day)
     returned = find_returned(state, step)
     earlier_papers = list(returned.files.all()) if returned else []
-    require_papers(definition, bool(files or earlier_papers or words.strip() or (meeting and meeting.record_id)))
+    has_papers = bool(files or earlier_papers or words.strip() or (meeting and meeting.record_id))
+    require_papers(state, definition, has_papers)
     with collect_doubts() if repeats_returned_step(state, definition, day) else nullcontext():
         find_procedure(state.definition).check_step(state, definition, day)
         report_doubts(find_day_doubts(state, definition, day))

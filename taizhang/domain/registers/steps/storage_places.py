@@ -1,0 +1,59 @@
+"""Where the papers of an entry are kept. A register that has a `place_only` step asks for that once in an entry.
+
+The place is the note of a step. Stored entries and programs may repeat it at every step, and it is then shown once.
+"""
+
+from collections.abc import Mapping
+
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken
+
+Taken = Mapping[str, StepTaken]  # the steps that count, by their codes
+
+
+def has_storage_place(definition: RegisterDefinition) -> bool:
+    """Check whether the papers of an entry are kept together, outside the system."""
+    return any(step.place_only for step in definition.steps.values())
+
+
+def list_storage_places(definition: RegisterDefinition, taken: Taken) -> list[str]:
+    """List the notes that say where the papers are, in the order of their steps."""
+    if not has_storage_place(definition):
+        return []
+    noted = sorted((row for row in taken.values() if row.note and not row.before_start), key=lambda row: row.place)
+    return [row.note for row in noted if row.step in definition.steps and _is_place(definition, row)]
+
+
+def needs_papers(definition: RegisterDefinition, step: StepDefinition, taken: Taken, *, is_first: bool) -> bool:
+    """Check whether a step is refused without files or a note.
+
+    Papers that are kept together are asked for at the first step. A step outside the order, such as a refusal, needs
+    its own only while nobody has said where they are.
+    """
+    if not step.needs_papers or is_first or not has_storage_place(definition):
+        return step.needs_papers
+    return bool(step.between) and not list_storage_places(definition, taken)
+
+
+def was_place_asked(definition: RegisterDefinition, taken: Taken) -> bool:
+    """Check whether the place is known, or a step that asks for it was recorded without one."""
+    recorded = {code for code, row in taken.items() if not row.before_start}
+    was_skipped = any(step.place_only and code in recorded for code, step in definition.steps.items())
+    return was_skipped or bool(list_storage_places(definition, taken))
+
+
+def read_note(state: EntryState, taken: StepTaken) -> str:
+    """Return the note of a step, unless it only repeats a place that an earlier step gave."""
+    if not (taken.note and has_storage_place(state.definition)):
+        return taken.note
+    earlier = {code: row for code, row in state.taken.items() if row.place < taken.place}
+    return "" if taken.note in list_storage_places(state.definition, earlier) else taken.note
+
+
+def _is_place(definition: RegisterDefinition, taken: StepTaken) -> bool:
+    """Check whether a note is a place. At a first step that needs papers, one line stands in for the files."""
+    step = definition.steps[taken.step]
+    is_first = taken.step == definition.order[0]
+    return step.place_only or (is_first and step.needs_papers and "\n" not in taken.note and not taken.files.all())

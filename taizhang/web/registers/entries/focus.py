@@ -1,0 +1,84 @@
+"""Choose the one form that the page of an entry shows open. All others are folded."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from django.db.models import Q
+
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import TurnKind
+from taizhang.web.registers.entries.step_card import StepCard
+from taizhang.web.registers.entries.step_forms import StepForm
+from taizhang.web.registers.entries.step_lines import StepLine
+from taizhang.web.registers.logs.cards import LogCard
+
+FEW_STEPS = 9
+
+
+@dataclass(frozen=True, slots=True)
+class Focus:
+    """The code of the step or of the log whose form is open; neither if the reader has nothing to enter."""
+
+    step: str = ""
+    log: str = ""
+
+
+def is_long(definition: RegisterDefinition) -> bool:
+    """Check whether a register has so many steps that a phone shows only the present one at first."""
+    return bool(definition.stages) or len(definition.steps) > FEW_STEPS
+
+
+def choose_focus(card: StepCard, present: Sequence[StepLine], logs: Sequence[LogCard]) -> Focus:
+    """Choose the form that was refused, else the one that the address names, else the one that is due."""
+    offered = [log for log in logs if log.form]
+    return _find_chosen(card, offered) or _find_due(card, present, offered)
+
+
+def _find_chosen(card: StepCard, logs: Sequence[LogCard]) -> Focus | None:
+    query = card.request.GET
+    if isinstance(card.refused, StepForm):
+        return Focus(step=card.refused.step.code)
+    if refused := [log for log in logs if log.form and log.form.is_bound]:
+        return Focus(log=refused[0].log.code)
+    if card.refused:
+        return Focus()
+    if query.get("step") in card.forms:
+        return Focus(step=query["step"])
+    for log in logs:
+        if query.get("log") == log.log.code or query.get("returned") in [str(row.pk) for row in log.returned]:
+            return Focus(log=log.log.code)
+    return None
+
+
+def _find_due(card: StepCard, present: Sequence[StepLine], logs: Sequence[LogCard]) -> Focus:
+    """Prefer the reader's step. In a short register, a report that is owed comes before a step that is not late."""
+    state = card.state
+    own = [line for line in present if line.step.code in card.forms and card.is_own(line.step)]
+    ready = [line for line in own if not card.describe_wait(line.step)]
+    urgent = [line for line in ready if is_long(state.definition) or (line.due_on and line.due_on <= state.on)]
+    if urgent:
+        return Focus(step=urgent[0].step.code)
+    if any(line.taken and card.may_decide(line.taken) for line in present):
+        return Focus()
+    if owed := _list_owed_logs(card, logs):
+        return Focus(log=owed[0].log.code)
+    rounds = [form.step for form in card.forms.values() if form.step.again and card.is_own(form.step)]
+    if steps := [*(line.step for line in ready), *rounds]:
+        return Focus(step=steps[0].code)
+    # The months before a step becomes possible are those that a periodic log observes.
+    is_observing = any(line.step.earliest and line.step.earliest.months for line in own)
+    unfilled = [log for log in logs if log.period and not log.is_filled] if is_observing else []
+    return Focus(log=unfilled[0].log.code) if unfilled else Focus()
+
+
+def _list_owed_logs(card: StepCard, logs: Sequence[LogCard]) -> list[LogCard]:
+    """List the logs in which an organisation of the reader owes a row, as the to-do list does."""
+    if not logs:
+        return []
+    turns = card.state.entry.turns.filter(
+        Q(starts_on=None) | Q(starts_on__lte=card.state.on),
+        kind__in=(TurnKind.REPORT, TurnKind.ROW),
+        owner_id__in=[grant.organization_id for grant in card.rights.grants],
+    )
+    codes = set(turns.values_list("code", flat=True))
+    return [log for log in logs if log.log.code in codes and not log.waiting]
