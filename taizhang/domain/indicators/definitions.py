@@ -42,6 +42,7 @@ class Remark(NamedTuple):
     sentence: StrOrPromise
     is_omission: bool = False  # whether it counts what the value lacks, so that a mean per member would be too low
     is_lack: bool = False  # whether it counts something else that is left out of the value
+    explain: Callable[[Extent, Sequence[UUID]], str] | None = None  # writes `{details}` for the rows that it counts
 
 
 class RequiredRows(NamedTuple):

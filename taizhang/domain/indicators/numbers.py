@@ -234,10 +234,11 @@ class Number(NamedTuple):
             text = gettext("Not counted because a detail is missing ({details}): {number} {unit}.")
             count = f"{self.unknown:,}"
             yield Note("unknown", text.format(number=count, unit=term.unit.word_after(count), details=details), term)
-        for code, sentence, *_flags in plain.indicator.remarks:
+        for code, sentence, *_flags, explain in plain.indicator.remarks:
             if code in self.column.sums and (amount := self.column.sums[code].get(self.area)):
                 term = replace(plain, indicator=plain.subject.named[code])
-                yield Note(code, sentence.format(number=term.unit.format(amount)), term)
+                details = explain(self.extent, [row.key for row in self.list_rows(code)]) if explain else ""
+                yield Note(code, sentence.format(number=term.unit.format(amount), details=details), term)
         if plain.by_present_details and self.gap is None and self.column.has_earlier_rows:
             labels = [str(dimension.label) for dimension in plain.dimensions if dimension.is_present_detail]
             text = gettext("No history is kept of these details, so today's values are used: {details}.")

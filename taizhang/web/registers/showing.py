@@ -13,6 +13,8 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.language import active_language, in_words, join_unit
 from taizhang.domain.orgs.kinds import district_codes
 from taizhang.domain.registers.calculation.explanations import find_missing
+from taizhang.domain.registers.calculation.gap_words import describe_incomplete
+from taizhang.domain.registers.calculation.gaps import list_missing_in
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
@@ -54,7 +56,7 @@ def list_values(state: EntryState) -> list[tuple[FieldDefinition, Any]]:
 def list_facts(state: EntryState, show: Show) -> list[dict[str, Any]]:
     """Return the fields for kit/facts.html: shares in percent, and large amounts as people say them, exactly below."""
     facts = ((field, _build_fact(state, field, show(field, value))) for field, value in list_values(state))
-    return [{**_link_sum(state, field, fact), "code": field.code} for field, fact in facts]
+    return [{**_link_sum(state, field, _note_gaps(state, field, fact)), "code": field.code} for field, fact in facts]
 
 
 def list_reached_facts(state: EntryState, show: Show) -> list[dict[str, Any]]:
@@ -96,6 +98,17 @@ def find_sum_address(state: EntryState, field: FieldDefinition) -> str:
     query |= {} if code in district_codes() else {"organization": code}
     query |= {} if state.on == clock.today() else {"on": state.on}
     return reverse("registers:entries", args=[field.sum_of.register], query=query)
+
+
+def describe_gaps(state: EntryState, field: FieldDefinition) -> str:
+    """Say which missing reports make the value of a field incomplete, if it has one."""
+    is_known = field.formula is not None and state.value(field.code) is not None
+    return describe_incomplete(list_missing_in(state, field.formula)) if is_known else ""
+
+
+def _note_gaps(state: EntryState, field: FieldDefinition, fact: dict[str, Any]) -> dict[str, Any]:
+    gaps = describe_gaps(state, field)
+    return {**fact, "note": " · ".join(filter(None, (fact.get("note"), gaps)))} if gaps else fact
 
 
 def _link_sum(state: EntryState, field: FieldDefinition, fact: dict[str, Any]) -> dict[str, Any]:

@@ -10,19 +10,22 @@ from django.utils.translation import gettext, ngettext
 
 from taizhang.core.language import in_words, localized
 from taizhang.domain.duties.models import HORIZON
+from taizhang.domain.registers.calculation.gap_words import name_periods
+from taizhang.domain.registers.calculation.gaps import CLOSING_DAYS
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
 from taizhang.domain.registers.steps.sentences import name_task
 from taizhang.domain.registers.turns.filters import LATER, NOW, RETURNS, REVIEWS
 from taizhang.domain.registers.turns.news import SEALED_REASON
-from taizhang.domain.registers.turns.turns import CLOSING_DAYS, PROPOSALS
+from taizhang.domain.registers.turns.turns import PROPOSALS
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Section, ToDo
 from taizhang.web.decision_kinds import begin_with_verb
 from taizhang.web.decisions import Act
+from taizhang.web.registers.logs.missing_table import MISSING
 from taizhang.web.registers.turn_decisions import decide_turn
 from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.onward import set_parameters
@@ -77,6 +80,7 @@ class SharedTask(Task):
     count: int
     late: int
     alerts: int
+    periods: str | None  # the codes of those that reports are asked for
 
 
 def is_decision(task: Task) -> bool:
@@ -155,11 +159,14 @@ def describe_shared(task: SharedTask, definition: RegisterDefinition, on: date) 
     return _schedule(line, task, on)
 
 
-def _describe_reports(task: SharedTask, definition: RegisterDefinition, period: Period) -> ToDo:
-    words = {"log": in_words(definition.logs[task.code].label), "period": in_words(period)}
+def _describe_reports(task: SharedTask, definition: RegisterDefinition, latest: Period) -> ToDo:
+    """Ask in one line for all periods that are missing. If that is only the latest, its own table has room for all."""
+    periods = {Period.parse(code) for code in (task.periods or "").split()} or {latest}
+    period = str(latest) if periods == {latest} else MISSING
+    words = {"log": in_words(definition.logs[task.code].label), "period": name_periods(periods)}
     what = begin_with_verb(gettext("Fill in “%(log)s” for %(period)s") % words, in_words(definition.title))
     note = ngettext("%(count)s entry is still empty", "%(count)s entries are still empty", task.count)
-    address = reverse("registers:periods", args=[definition.code, task.code], query={"period": str(period)})
+    address = reverse("registers:periods", args=[definition.code, task.code], query={"period": period})
     return ToDo(what, note % {"count": task.count}, address, ICON, gettext("Fill in"))
 
 

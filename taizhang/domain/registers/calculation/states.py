@@ -18,6 +18,7 @@ from django.utils.functional import cached_property
 from taizhang.core.days import end_of_day
 from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.orgs.calendar import load_calendar
+from taizhang.domain.registers.calculation.gaps import find_last_day, has_overdue
 from taizhang.domain.registers.calculation.operators import SUMMED_PLACES, round_places
 from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.calculation.step_order import (
@@ -137,6 +138,7 @@ class EntryState:
     sums: Mapping[tuple[UUID, str], Decimal] = field(default_factory=dict)  # by entry and field
     returned: Sequence[StepTaken] = ()  # the steps that were sent back, in the order of their returns
     correction: StepTaken | None = None  # the proposal that waits for a second person
+    last_on: date = date.max  # for which its register takes reports
     _days_late: list[int] | None = field(default=None, init=False, repr=False, compare=False)
 
     def with_step(self, taken: StepTaken) -> EntryState:
@@ -199,10 +201,12 @@ class EntryState:
 
     @property
     def light(self) -> str:
-        """The colour of the entry: the first of red and yellow whose condition holds, else green; "" without rules."""
+        """The first of red and yellow whose condition holds; "" without rules. It is green only without a gap."""
         lights = self.definition.lights
-        warnings = (colour for colour, rule in lights.items() if not self.ending and rule.holds(self))
-        return next(warnings, "green" if lights else "")
+        if not lights or self.ending:
+            return "green" if lights else ""
+        warnings = (colour for colour, rule in lights.items() if rule.holds(self))
+        return next(warnings, "") or ("yellow" if has_overdue(self) else "green")
 
     def value(self, name: str) -> Value | None:
         """Return the value of a field, calculated if it has a formula; amounts of money are rounded to the cent."""
@@ -423,6 +427,7 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
     calendar = load_working_days(map(find_readable_definition, {entry.register for entry in entries}))
     recalled = [(entry, find_readable_definition(entry.register)) for entry in recall_entries(entries, on)]
     sums = load_sums(recalled, on)
+    last_days = {definition: find_last_day(definition, on) for definition in {pair[1] for pair in recalled}}
     return [
         EntryState(
             entry,
@@ -435,6 +440,7 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
             sums,
             sorted(returned[entry.pk], key=attrgetter("removed_at", "pk")),
             proposals.get(entry.pk),
+            last_on=last_days[definition],
         )
         for entry, definition in recalled
     ]

@@ -1,5 +1,6 @@
 """Select the entries of a register in an extent, and their values by the register's own expressions."""
 
+from collections.abc import Iterable
 from contextlib import suppress
 from datetime import date
 from decimal import Decimal
@@ -23,6 +24,7 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
 from taizhang.domain.registers.definitions.people import awaits_step, can_end
 from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
+from taizhang.domain.registers.indicators.gaps import MissingByLog, select_read_gaps
 from taizhang.domain.registers.models import Entry, EntryQuerySet, has_ended
 from taizhang.domain.registers.values.stored_forms import any_of, is_unreadable
 from taizhang.kernel.errors import Refused
@@ -93,6 +95,10 @@ class Entries:
         is_counted = self.match_measured(measure, extent)
         lacks_number = is_counted & self._match_texts(measure.of, extent)
         return lacks_number | (self._match_texts(measure.where, extent) & ~is_counted)
+
+    def select_gaps(self, formulas: Iterable[Formula | None], extent: Extent) -> MissingByLog:
+        """Select the missing reports of the logs from which some formulas calculate."""
+        return select_read_gaps(self._express(extent), formulas)
 
     def may_skip(self, measure: MeasureDefinition) -> bool:
         """Check whether a measure reads any cell that can hold such a text."""

@@ -16,18 +16,20 @@ from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.indicators.listings import ListingCalculation
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.calculation.explanations import explain_formula, explain_unfit_measure
-from taizhang.domain.registers.calculation.filters import find_entries
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.filters import find_entries, keep
 from taizhang.domain.registers.calculation.list_calculation import ListCalculation
 from taizhang.domain.registers.calculation.scales import find_measure_scale
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.indicators.entries import Entries
+from taizhang.domain.registers.indicators.gaps import load_missing, select_read_gaps, widen_measure
 from taizhang.domain.registers.indicators.subjects import StockBuilder, list_measure_terms
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
 from taizhang.domain.registers.values.queries import find_version
 from taizhang.domain.registers.values.units import list_added
 from taizhang.domain.reports.figure_source import Source, Value
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.periods import Span
+from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.rules.formulas import NUMBER, Formula
 from taizhang.kernel.rules.terms import NAME, Term
 from taizhang.kernel.trees import ROOT
@@ -41,11 +43,13 @@ class Measured:
     """The measures of a register by their codes. A range is a pair, and a value without data is None.
 
     `faults` says why some cannot be calculated, and `skipped` counts the entries whose marked text one leaves out.
+    `missing` has the periods without a report that make one incomplete.
     """
 
     values: dict[str, Any] = field(default_factory=dict)
     faults: dict[str, Refused] = field(default_factory=dict)
     skipped: dict[str, int] = field(default_factory=dict)
+    missing: dict[str, list[Period]] = field(default_factory=dict)
 
 
 class MeasureReader:
@@ -88,6 +92,10 @@ class MeasureReader:
         scale = find_measure_scale(measure, self._definition)
         values = tuple(None if number.value is None else scale.restore(number.value) for number in numbers)
         measured.values[measure.code] = values if len(values) > 1 else values[0]
+        if any(
+            numbers[0].column.sums[remark.code].get(numbers[0].area) for remark in numbers[0].term.indicator.remarks
+        ):
+            measured.missing[measure.code] = self._load_missing(measure)
         if not numbers[0].unknown:
             return
         # Marked text was entered on purpose. Any other value that cannot be read is damage, which must be corrected.
@@ -95,6 +103,13 @@ class MeasureReader:
             measured.faults[measure.code] = fault
         else:
             measured.skipped[measure.code] = numbers[0].unknown
+
+    def _load_missing(self, measure: MeasureDefinition) -> list[Period]:
+        day = self._days.last
+        where = widen_measure(self._definition, measure).where
+        rows = keep(self._rows, self._definition, where, day) if where else self._rows
+        missing = select_read_gaps(EntryExpressions(self._definition, day), (measure.of, measure.where))
+        return sorted({period for periods in load_missing(rows, missing).values() for period in periods})
 
 
 @cached

@@ -8,9 +8,12 @@ from django.db.models import Count, Exists, Q, Subquery, Sum
 
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.gap_expressions import select_missing
 from taizhang.domain.registers.calculation.operators import COLUMNS, Built
 from taizhang.domain.registers.calculation.past_values import annotate_past
+from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.indicators.entries import Entries, multiply
+from taizhang.domain.registers.indicators.gaps import MissingByLog
 from taizhang.domain.registers.models import Entry, EntryQuerySet, has_ended, is_left_behind
 from taizhang.domain.registers.values.written_texts import is_misfit
 from taizhang.kernel.rules.formulas import NUMBER
@@ -40,6 +43,10 @@ class PeriodEntries(Entries):
     def count_logged(self, name: str, extent: Extent) -> Built:
         """Select how many of these rows have the number."""
         return Subquery(self._find_logged(name, extent).annotate(count=Count("number")).values("count"))
+
+    def select_logged_gaps(self, log: LogDefinition, extent: Extent) -> MissingByLog:
+        """Select the missing reports of a log within the days."""
+        return [(log, select_missing(self._express_known(extent), log, extent.days.first, extent.day))]
 
     def match_logged_text(self, name: str, extent: Extent) -> Q:
         """Match the entries with a row in the days that has a text in the place of the number “log.field”."""

@@ -9,9 +9,10 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.cache import per_request
+from taizhang.domain.indicators.numbers import Number
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
-from taizhang.domain.registers.definitions.register import MeasureDefinition
+from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition
 from taizhang.domain.registers.indicators.measures import find_counted_entries, measure_register
 from taizhang.domain.registers.indicators.subjects import NOUN, TARGETS_CODE
 from taizhang.domain.registers.models import Entry, Register
@@ -80,7 +81,14 @@ class RegisterNumbers(Mapping[str, FieldValue]):
         label = measure.label.zh
         if skipped := measured.skipped.get(name):
             label += f"（{skipped}条有按原文保留的内容，未计入）"
-        return CountedNumber(write_number(measured.values.get(name)), label, NOUN, tuple(rows))
+        noted = self._find_noted(part) if name in measured.missing else None
+        return CountedNumber(write_number(measured.values.get(name)), label, NOUN, tuple(rows), noted)
+
+    def _find_noted(self, part: str) -> Number | None:
+        """Find the number of a measure's indicator, with which a document names the missing reports."""
+        catalogue = self._scope.catalogue
+        term = catalogue.find(f"{NAME}.{part}") or catalogue.find(f"{NAME}.{part}.{Aggregate.LEAST}")
+        return count_terms(self._scope, [term])[0] if term else None
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._parts)

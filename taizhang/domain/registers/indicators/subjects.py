@@ -20,8 +20,8 @@ from taizhang.domain.duties.indicators.programme import build_assigned_projects
 from taizhang.domain.duties.models import ProjectLink
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.conditions import EITHER, Condition, Dimension, Where, lazy_words
-from taizhang.domain.indicators.definitions import Indicator, RequiredRows, RowAggregate, Subject
-from taizhang.domain.indicators.extents import Viewer
+from taizhang.domain.indicators.definitions import Indicator, Remark, RequiredRows, RowAggregate, Subject
+from taizhang.domain.indicators.extents import Extent, Viewer
 from taizhang.domain.indicators.terms import AND, Term
 from taizhang.domain.indicators.unit import Unit
 from taizhang.domain.orgs.models import CalendarDay
@@ -40,6 +40,7 @@ from taizhang.domain.registers.definitions.register import (
     RegisterDefinition,
 )
 from taizhang.domain.registers.indicators.entries import Entries
+from taizhang.domain.registers.indicators.gaps import Gaps, reads_reports, widen_measure
 from taizhang.domain.registers.indicators.periods import PeriodEntries
 from taizhang.domain.registers.models import Correction, Entry, EntryMove, LogRow, Register, Rollover, StepTaken
 from taizhang.domain.registers.values.units import is_added, is_averaged, strip_unit
@@ -68,6 +69,9 @@ MEASURE_DEFINITION = _("A measure of the register “{title}”, over all of its
 SUM_DEFINITION = _("The sum of “{name}” over the entries of the register “{title}” on the day.")
 LOG_DEFINITION = _("The sum of “{name}” over the rows of “{log}” that are dated within the period.")
 MEAN_DEFINITION = _("The mean of “{name}” over the rows of “{log}” that are dated within the period.")
+INCOMPLETE = _("Incomplete: there is no report for {details}. Entries concerned: {number}.")
+INCOMPLETE_LABEL = _("Entries that lack a report for {name}")
+INCOMPLETE_DEFINITION = _("The entries that have no report for a period in which their work went on.")
 CHANGES = {
     "kept": (
         _("Entries of “{title}” open in the period"),
@@ -87,6 +91,17 @@ class SubjectBuilder(Generic[AnyEntries]):
         self._code = PREFIX + self._definition.code
         self._title = lazy_words(self._definition.title)
         self._gaps: list[Dimension] = []
+        self._incomplete: dict[str, Indicator] = {}
+
+    def _remark_gaps(
+        self, key: str, name: StrOrPromise, gaps: Gaps, among: Callable[[Extent], Q] | None = None
+    ) -> Remark:
+        """Add the indicator of the entries whose missing reports make a number incomplete, and return its remark."""
+        code = f"{self._code}.{key}.incomplete"
+        rows = RowAggregate(f"{key}.incomplete", lambda extent: gaps.match(extent) & (among(extent) if among else Q()))
+        label = format_lazy(INCOMPLETE_LABEL, name=format_lazy(TITLED, name=name, title=self._title))
+        self._incomplete[code] = Indicator(code, label, INCOMPLETE_DEFINITION, ENTRIES, rows)
+        return Remark(code, INCOMPLETE, is_lack=True, explain=gaps.explain)
 
     def _add_gap(self, code: str, name: StrOrPromise, where: Where) -> str:
         self._gaps.append(Dimension(code, name, (), missing=_build_missing(code, name, where)))
@@ -113,7 +128,7 @@ class StockBuilder(SubjectBuilder[Entries]):
             select=self._entries.select,
             title=number if is_sealed else "name_then",
             day="opened_on",
-            indicators=indicators,
+            indicators=[*indicators, *self._incomplete.values()],
             dimensions=[*_list_dimensions(self._entries), *self._gaps],
             permission=Permission.REGISTERS_VIEW,
             limit_scope=_limit_to_revealing if is_sealed else None,
@@ -137,6 +152,10 @@ class StockBuilder(SubjectBuilder[Entries]):
         indicator = Indicator(f"{self._code}.{measure.code}", self._name(name), definition, scale.unit, aggregate)
         if entries.may_skip(measure):
             indicator = replace(indicator, needs=self._add_gap(key, name, partial(entries.match_skipped, measure)))
+        if reads_reports(self._definition, measure.of, measure.where):
+            gaps = Gaps(self._definition, partial(entries.select_gaps, (measure.of, measure.where)))
+            among = partial(entries.match_measured, widen_measure(self._definition, measure))
+            indicator = replace(indicator, remarks=(self._remark_gaps(measure.code, name, gaps, among),))
         if measure.aggregate is not Aggregate.RANGE:
             words = (wording.zh, self._definition.title.zh + wording.zh)
             yield _take_extreme(replace(indicator, words=words), measure.aggregate)
@@ -168,6 +187,9 @@ class StockBuilder(SubjectBuilder[Entries]):
             ),
             words=(self._definition.title.zh + wording.zh,),
         )
+        if reads_reports(self._definition, field.formula):
+            gaps = Gaps(self._definition, partial(entries.select_gaps, (field.formula,)))
+            indicator = replace(indicator, remarks=(self._remark_gaps(key, name, gaps, entries.match_latest),))
         return self._limit_to_latest(indicator)
 
     def _limit_to_latest(self, indicator: Indicator) -> Indicator:
@@ -197,7 +219,7 @@ class FlowBuilder(SubjectBuilder[PeriodEntries]):
             stock,
             code=self._code + FLOW_SUFFIX,
             select=self._entries.select,
-            indicators=[*_list_changes(self._entries), *sums, *means],
+            indicators=[*_list_changes(self._entries), *sums, *means, *self._incomplete.values()],
             dimensions=[*_list_dimensions(self._entries), *self._gaps],
             is_stock=False,
         )
@@ -210,12 +232,14 @@ class FlowBuilder(SubjectBuilder[PeriodEntries]):
         amount = partial(self._entries.select_logged, column, scale.factor)
         # A log with one row for each period is a report that is owed, so a missing row does not mean zero.
         reported = RowAggregate(f"{key}.reported", lambda extent: Q(IsNull(amount(extent), False)))
+        gaps = Gaps(self._definition, partial(self._entries.select_logged_gaps, log))
         return Indicator(
             f"{self._code}.{key}",
             format_lazy(_("{name} ({title}, {log})"), title=self._title, **names),
             format_lazy(LOG_DEFINITION, **names),
             scale.unit,
             RowAggregate(key, amount=amount),
+            remarks=(self._remark_gaps(f"log.{log.code}", names["log"], gaps),) if log.every else (),
             basis=RequiredRows(reported, NO_VALUE) if log.every else None,
             needs=self._add_gap(key, names["name"], partial(self._entries.match_logged_text, column)),
         )

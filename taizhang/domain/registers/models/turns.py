@@ -57,7 +57,7 @@ class Turn(BaseModel):
     subject_id = models.UUIDField(null=True)
     author_id = models.UUIDField(null=True)  # the person who entered that, or else the entry
     remark_zh = models.TextField(blank=True)  # the sentence of a light, or the reason for a return
-    remark_en = models.TextField(blank=True)
+    remark_en = models.TextField(blank=True)  # of a report, the codes of the periods that it lacks
 
     class Meta:
         indexes = [

@@ -8,6 +8,8 @@ from decimal import Decimal
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_site_language
+from taizhang.domain.registers.calculation.gap_words import mark_incomplete
+from taizhang.domain.registers.calculation.gaps import list_missing_in
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import MOST_EXTENSION, find_steps_ahead
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -171,6 +173,7 @@ class Paper:
         field = self.state.definition.fields[code]
         is_amount = field.type is FieldType.MONEY and self.state.value(code) is not None
         text = f"{Decimal(value.text):,f}" if is_amount else value.text
+        text = mark_incomplete(text, list_missing_in(self.state, field.formula))
         if is_unconfirmed(self.state, field, beside=self.definition.step):
             text = in_site_language(N_("{text} (not confirmed yet)")).format(text=text)
         return replace(value, text=text)

@@ -10,6 +10,8 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
+from taizhang.domain.registers.calculation.gap_words import describe_incomplete, mark_incomplete
+from taizhang.domain.registers.calculation.gaps import list_missing, list_missing_in
 from taizhang.domain.registers.calculation.operators import round_places
 from taizhang.domain.registers.calculation.states import UNREADABLE, EntryState, add_up, typed_value
 from taizhang.domain.registers.calculation.step_order import find_returned, find_steps_ahead
@@ -68,6 +70,7 @@ class EntryPrinter:
             text = self.print_stored(field, state.entry.values)
         else:
             text = self.print_value(field, state.value(field.code))
+            text = mark_incomplete(text, list_missing_in(state, field.formula))
         return _mark_waiting(text) if text and is_unconfirmed(state, field) else text
 
     def print_stored(self, field: FieldDefinition, values: Mapping[str, Any]) -> str:
@@ -151,7 +154,7 @@ def build_log_tables(printer: EntryPrinter, log: LogDefinition) -> list[Table]:
         heads, *lines, totals = zip(*(column for column, _is_number in part), strict=True)
         widths = [_measure_column(column) for column, _is_number in part]
         numeric = frozenset(place for place, (_column, is_number) in enumerate(part) if is_number)
-        caption = gettext("Table continued") if start else ""
+        caption = gettext("Table continued") if start else describe_incomplete(list_missing(printer.state, log))
         tables.append(_build(heads, [*lines, totals] if any(totals[1:]) else lines, widths, numeric, caption))
     return tables
 

@@ -12,8 +12,12 @@ from django.utils import translation
 
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
+from taizhang.domain.registers.calculation.gap_words import name_periods
+from taizhang.domain.registers.calculation.gaps import list_missing, list_overdue
 from taizhang.domain.registers.calculation.states import CENT, EntryState
 from taizhang.domain.registers.definitions.lights import PLACEHOLDER, LightRule
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.definitions.reports import list_periodic_logs, measures_delay
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.turns.outlook import find_next_deadline
 from taizhang.kernel.errors import N_
@@ -32,6 +36,7 @@ class Alert:
     action: str = ""
     is_log: bool = False
     action_label: Wording | None = None
+    is_gap: bool = False  # whether it names the periods that its log lacks
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,11 +46,13 @@ class _Clause:
 
 
 def list_alerts(state: EntryState) -> list[Alert]:
-    """List the reasons for the colour that an entry has; a green one has none."""
+    """List the reasons for the colour that an entry has; a green one has none. Missing reports are always named."""
     colour = state.light
     rules = [rule for rule in state.definition.light_rules if rule.colour == colour and rule.condition.holds(state)]
+    lacking = [log for log in list_periodic_logs(state.definition) if not state.ending and list_overdue(state, log)]
+    rules = [rule for rule in rules if not any(_only_asks_for(rule, log) for log in lacking)]
     alerts = (_build_alert(state, rule, clause) for rule in rules for clause in _explain_rule(state, rule))
-    return list(dict.fromkeys(alerts))
+    return [*dict.fromkeys(alerts), *(_build_gap_alert(state, log) for log in lacking)]
 
 
 def list_red_alerts_of(state: EntryState, step: str) -> list[Alert]:
@@ -59,6 +66,20 @@ def describe_delay(state: EntryState) -> Wording | None:
     """Say by how many days an entry has missed its next deadline, if it has one."""
     deadline = find_next_deadline(state)
     return _explain_delay(state, *deadline).words if deadline else None
+
+
+def _only_asks_for(rule: LightRule, log: LogDefinition) -> bool:
+    """Check whether a rule says no more than the sentence that names the missing periods of a log."""
+    return rule.colour == "yellow" and rule.action == log.code and measures_delay(rule.condition, log)
+
+
+def _build_gap_alert(state: EntryState, log: LogDefinition) -> Alert:
+    names = []
+    for lang in LANGUAGES:
+        with translation.override(lang):
+            names.append(name_periods(list_missing(state, log)))
+    sentence = _say(N_("“{name}” has no report for {periods}"), name=log.label, periods=Wording(*names))
+    return Alert("yellow", sentence, log.code, True, _say(N_("Add the missing reports")), is_gap=True)
 
 
 def _explain_delay(state: EntryState, due_on: date, step: StepDefinition) -> _Clause:

@@ -12,10 +12,12 @@ from taizhang.core.days import end_of_day
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import HORIZON
+from taizhang.domain.registers.calculation.gaps import CLOSING_DAYS, list_asked
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_returned, find_steps_ahead
 from taizhang.domain.registers.definitions.fillers import POSTS, Filler
 from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.definitions.reports import is_continuous
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import list_reserved_fields
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken, Turn, TurnKind
@@ -29,7 +31,6 @@ from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.periods import Period
 
-CLOSING_DAYS = timedelta(days=3)  # of a period, in which its figures are asked for
 OPTIONAL_RETURN = timedelta(days=92)  # for which returned work is listed that need never be entered again
 PROPOSALS: dict[str, TurnKind] = {
     Proposal.CORRECTION: TurnKind.CONFIRM_CHANGE,
@@ -109,7 +110,7 @@ def _list_owed(matter: _Matter) -> list[Turn]:
     turns |= {log.code: turn for log in state.definition.logs.values() if (turn := _ask_for_report(matter, log))}
     for alert in reversed(list_alerts(state)):
         turn = turns.get(alert.action)
-        if not alert.action or (turn and turn.kind != TurnKind.STEP):
+        if not alert.action or alert.is_gap or (turn and turn.kind != TurnKind.STEP):
             continue
         if alert.is_log:
             owner = matter.owners.find(state, state.definition.logs[alert.action])
@@ -195,9 +196,14 @@ def _is_handed_over(matter: _Matter, owner: Owner) -> bool:
 
 
 def _ask_for_report(matter: _Matter, log: LogDefinition) -> Turn | None:
-    """Ask for a row from the end of the period after the last row, or of that in which the entry was opened."""
+    """Ask for the missing periods; else for the one after the last row, or that in which the entry was opened."""
     state = matter.state
-    if log.every is None or state.closed:
+    if log.every is None or state.ending:
+        return None
+    if asked := list_asked(state, log):
+        details = {"starts_on": asked[0].next.first - CLOSING_DAYS, "remark_en": " ".join(map(str, asked))}
+        return matter.address(matter.owners.find(state, log), TurnKind.REPORT, log.code, **details)
+    if state.closed:
         return None
     rows = state.logs.get(log.code)
     if not rows and _is_not_begun(state, log):
@@ -205,6 +211,8 @@ def _ask_for_report(matter: _Matter, log: LogDefinition) -> Turn | None:
     period = (
         Period.containing(rows[-1].on, log.every).next if rows else Period.containing(state.entry.opened_on, log.every)
     )
+    if state.last_on < period.last:
+        return None
     owner = matter.owners.find(state, log)
     return matter.address(owner, TurnKind.REPORT, log.code, starts_on=period.next.first - CLOSING_DAYS)
 
@@ -214,7 +222,7 @@ def _is_not_begun(state: EntryState, log: LogDefinition) -> bool:
 
     The log of a procedure about a membership covers only some of its years, so it begins with its first row.
     """
-    if any(step.changes_roster for step in state.definition.steps.values()):
+    if not is_continuous(state.definition):
         return True
     checks = [check for check in state.definition.checks if log.code in check.refuse_if.mentions]
     trial = replace(state, logs={**state.logs, log.code: [LogRow(on=state.on, values={})]}) if checks else state

@@ -18,10 +18,14 @@ from taizhang.domain.indicators.definitions import Subject
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.gap_expressions import select_missing
+from taizhang.domain.registers.calculation.gap_words import describe_incomplete
 from taizhang.domain.registers.calculation.scales import find_field_scale
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.indicators.gaps import load_missing
 from taizhang.domain.registers.indicators.subjects import build_flow, find_log_term
 from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.values.units import (
@@ -74,6 +78,7 @@ class Chart:
     total: Amount
     offices: Sequence[tuple[Office, Amount]]
     skipped: int = 0  # marked texts in the place of its number
+    gaps: str = ""  # the sentence that names the missing reports
 
     @property
     def is_average(self) -> bool:
@@ -166,9 +171,17 @@ class ChartBuilder:
         self._selection.calculation.load((term, period) for term in self._terms.values() for period in periods)
         rows = _select_rows(self._selection, [self._log.code]).filter(on__year=self._year.year)
         skipped = rows.aggregate(**{f"of_{code}": Count("pk", filter=is_misfit(code)) for code in self._terms})
+        gaps = self._describe_gaps() if self._log.every else ""
+        pairs = pair_with_plans(self._log)
         return [
-            self._build_chart(field, plan, skipped[f"of_{field.code}"]) for field, plan in pair_with_plans(self._log)
+            replace(self._build_chart(field, plan, skipped[f"of_{field.code}"]), gaps=gaps) for field, plan in pairs
         ]
+
+    def _describe_gaps(self) -> str:
+        known = EntryExpressions(self._selection.definition, self._selection.request.on)
+        missing = select_missing(known, self._log, self._year.first, self._year.last)
+        by_entry = load_missing(self._selection.rows, [(self._log, missing)])
+        return describe_incomplete(period for periods in by_entry.values() for period in periods)
 
     def _build_chart(self, field: FieldDefinition, plan: FieldDefinition | None, skipped: int) -> Chart:
         fields = [field, plan] if plan else [field]
@@ -212,7 +225,7 @@ def build_charts(selection: EntrySelection) -> dict[str, Any]:
 def _find_term(flow: Subject, log: LogDefinition, field: FieldDefinition) -> Term:
     """Return the term of a field without its notes, which cost subqueries and which a chart does not show."""
     term = find_log_term(flow, log, field)
-    return replace(term, indicator=replace(term.indicator, basis=None, needs=""))
+    return replace(term, indicator=replace(term.indicator, remarks=(), basis=None, needs=""))
 
 
 def _select_rows(selection: EntrySelection, logs: Sequence[str]) -> QuerySet[LogRow]:

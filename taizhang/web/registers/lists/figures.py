@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Reach
+from taizhang.domain.registers.calculation.gap_words import describe_incomplete
 from taizhang.domain.registers.calculation.list_calculation import ListCalculation
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -38,7 +39,7 @@ from taizhang.web.ui.pages import PageRequest, cached_for_user
 class Figure:
     """A number as it is read, with its unit; `exact` is an amount to the cent, `fault` says why there is none.
 
-    `skipped` counts the entries whose marked text it leaves out.
+    `skipped` counts the entries whose marked text it leaves out, and `gaps` names the reports that it lacks.
     """
 
     code: str
@@ -48,6 +49,7 @@ class Figure:
     exact: str = ""
     fault: str = ""
     skipped: int = 0
+    gaps: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +100,8 @@ def write_measure(definition: RegisterDefinition, measure: MeasureDefinition, me
     numbers = [number for number in (value if isinstance(value, tuple) else [value]) if number is not None]
     fault = measured.faults[code].sentence(gettext) if code in measured.faults else ""
     label = label_without_unit(measure.label, quantity)
-    return Figure(code, label, *_write(numbers, quantity), fault, measured.skipped.get(code, 0))
+    gaps = describe_incomplete(measured.missing.get(code, ()))
+    return Figure(code, label, *_write(numbers, quantity), fault, measured.skipped.get(code, 0), gaps)
 
 
 def _find_measured_path(request: PageRequest, register: Register) -> str | None:
@@ -147,7 +150,8 @@ def _add_up_readable(selection: EntrySelection, rows: EntryQuerySet) -> Measured
 def _list_sums(definition: RegisterDefinition, numbers: Measured) -> list[Figure]:
     """Return the sums that are not zero, or that skip something."""
     sums = ((code, total) for code, total in numbers.values.items() if total or code in numbers.skipped)
-    return [_write_sum(definition.fields[code], total, numbers.skipped.get(code, 0)) for code, total in sums]
+    figures = (_write_sum(definition.fields[code], total, numbers.skipped.get(code, 0)) for code, total in sums)
+    return [replace(figure, gaps=describe_incomplete(numbers.missing.get(figure.code, ()))) for figure in figures]
 
 
 def _write_sum(field: FieldDefinition, total: Decimal | None, skipped: int) -> Figure:

@@ -18,17 +18,19 @@ from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL, FINISHED, keep_stage, map_stages
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
 from taizhang.domain.registers.calculation.filters import keep
+from taizhang.domain.registers.calculation.gap_expressions import match_overdue
 from taizhang.domain.registers.calculation.past_values import VALUES_THEN
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
 from taizhang.domain.registers.definitions.people import follows_person
 from taizhang.domain.registers.definitions.reader.values import MEASURED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.reports import list_periodic_logs
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.imports.tables.exports import STAGE, TURN
 from taizhang.domain.registers.models import EntryQuerySet, StepTaken, has_ended
 from taizhang.domain.registers.turns.filters import is_in_review, is_returned, is_turn_of
-from taizhang.domain.registers.turns.outlook import has_deadlines, has_waits
+from taizhang.domain.registers.turns.outlook import WARNINGS, has_deadlines, has_waits
 from taizhang.domain.registers.values.search import match_text
 from taizhang.domain.registers.values.stored_forms import any_of, cast_readable
 from taizhang.domain.registers.values.units import is_added, label_with_unit
@@ -293,8 +295,11 @@ def keep_by_steps(rows: EntryQuerySet, chosen: EntryFilter, on: date) -> EntryQu
 def keep_light(rows: EntryQuerySet, definition: RegisterDefinition, colour: str, on: date) -> EntryQuerySet:
     """Keep the entries with a light: the worse one hides the other."""
     rules = definition.lights
-    for worse in rules:
-        warned = keep(rows.exclude(has_ended(on)), definition, rules[worse], on)
+    for worse in WARNINGS if rules else ():
+        running = rows.exclude(has_ended(on))
+        warned = keep(running, definition, rules[worse], on) if worse in rules else rows.none()
+        if worse == "yellow" and list_periodic_logs(definition):
+            warned = running.filter(Q(pk__in=warned.values("pk")) | match_overdue(EntryExpressions(definition, on)))
         if worse == colour:
             return warned
         rows = rows.exclude(pk__in=warned.values("pk"))

@@ -11,10 +11,14 @@ from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL, FINISHED, map_stages
+from taizhang.domain.registers.calculation.gap_words import describe_incomplete
+from taizhang.domain.registers.calculation.gaps import has_overdue, list_missing
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.reports import list_periodic_logs
 from taizhang.domain.registers.imports.tables.exports import ALERTS, STAGE, TURN
 from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind, is_repeated, list_summaries
 from taizhang.domain.registers.models import Entry, EntryQuerySet
@@ -44,6 +48,7 @@ from taizhang.web.registers.lists.selection import BY_NUMBER, EntrySelection
 from taizhang.web.registers.lists.sorting import SORT_VALUE, SORTED_TYPES, EntrySorting
 from taizhang.web.registers.logs.tables import list_log_sheets, write_row_day
 from taizhang.web.registers.procedure_pages import find_pages
+from taizhang.web.registers.showing import describe_gaps
 from taizhang.web.ui import markup
 from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.tables import ALWAYS, ASKED, FILE, Column, Table
@@ -89,15 +94,31 @@ def _load(selection: EntrySelection, shown: list[Entry], output_format: str, row
     name_keepers(selection.definition, rows, on)
     notes = describe_rows(selection.request, states)
     turns = describe_exported_turns(selection.request, states) if output_format else {}
+    summaries = (summary for of_log in list_summaries(selection.definition) for summary in of_log)
+    totals = [summary for summary in summaries if summary.kind is SummaryKind.TOTAL and summary.log.every]
     for row, state in zip(rows, states, strict=True):
         row.state = state
         row.names = names
         row.notes = notes[row.pk]
         row.outlook = find_outlook(state)
         row.turn = turns.get(row.pk, row.notes.sentence.text)
+        row.gaps = _describe_gaps(state, totals)
         row.has_misfit = bool(list_misfits(state.entry.values))
     sealed = find_sealed_versions()
     shown.extend(row for row in rows if row.register_id in sealed)
+
+
+def _describe_gaps(state: EntryState, totals: Sequence[LogSummary]) -> dict[str, str]:
+    """Say by column which missing reports make its number incomplete."""
+    definition = state.definition
+    if not list_periodic_logs(definition):
+        return {}
+    gaps = {name_column(code, definition): describe_gaps(state, field) for code, field in definition.fields.items()}
+    summed = (total for total in totals if state.logs.get(total.log.code))
+    gaps |= {total.key: describe_incomplete(list_missing(state, total.log)) for total in summed}
+    if has_overdue(state) and not state.ending:  # The periods are named below the name.
+        return {key: pgettext("number", "Incomplete") for key, sentence in gaps.items() if sentence}
+    return gaps
 
 
 def _find_sorting(selection: EntrySelection) -> EntrySorting | None:

@@ -1,6 +1,7 @@
 """The tab of a log: its rows across all entries, with filters, totals and exports."""
 
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -10,10 +11,13 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words, join_sentences
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.gap_expressions import select_missing
+from taizhang.domain.registers.calculation.gap_words import describe_incomplete
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
-from taizhang.domain.registers.models import LogRowQuerySet
+from taizhang.domain.registers.indicators.gaps import load_missing
+from taizhang.domain.registers.models import Entry, LogRowQuerySet
 from taizhang.domain.registers.steps.closures import may_wait
 from taizhang.domain.registers.values.units import label_with_unit
 from taizhang.kernel.period_kind import Kind
@@ -87,10 +91,25 @@ def _describe_totals(request: PageRequest, table: LogTable, asked: LogFilter, ro
         ),
         (sum(totals.skipped.values()), gettext("Cells that hold text and are not counted: {count}.")),
     )
+    sentences = [sentence.format(count=count) for count, sentence in omissions if count]
+    if sums and log.every:
+        periods = cached_for_user(
+            request, ("missing reports", *key), lambda: _find_missing(request, table, asked, rows)
+        )
+        sentences.append(describe_incomplete(periods))
     return {
         "total": f"{gettext('In total:')} {' · '.join(sums)}" if sums else "",
-        "left_out": join_sentences(*(sentence.format(count=count) for count, sentence in omissions if count)),
+        "left_out": join_sentences(*filter(None, sentences)),
     }
+
+
+def _find_missing(request: PageRequest, table: LogTable, asked: LogFilter, rows: LogRowQuerySet) -> set[Period]:
+    """Find the periods within the filter for which the entries of some rows have no report."""
+    since = max(asked.since or date.min, asked.during.first if asked.during else date.min)
+    until = min(asked.until or date.max, asked.during.last if asked.during else date.max)
+    missing = select_missing(EntryExpressions(table.definition, request.on), table.log, since, until)
+    by_entry = load_missing(Entry.objects.filter(pk__in=rows.order_by().values("entry")), [(table.log, missing)])
+    return {period for periods in by_entry.values() for period in periods}
 
 
 def _write_total(field: FieldDefinition, total: Decimal) -> str:

@@ -9,6 +9,7 @@ from typing import Any
 from uuid import UUID
 
 from django.conf import settings
+from django.db.models import Q
 from django.http import QueryDict
 from django.utils.translation import gettext
 
@@ -17,7 +18,7 @@ from taizhang.domain.registers.actions.logs.rows import LogInput, fill_periods
 from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.imports.pasted_rows import PastedPeriod, read_pasted_period
-from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
+from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register, Turn, TurnKind
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.refusals import EntriesRefused
 from taizhang.domain.registers.values.validation import ValuesRefused
@@ -49,6 +50,7 @@ class PeriodRow:
     before: Mapping[str, str | None]
     waits: bool
     marked: Collection[str] = ()  # the fields that have a text in the place of their value
+    period: Period | None = None  # if the table has several
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,10 +66,10 @@ class PeriodTable:
     @property
     def page_size(self) -> int:
         """The entries of a page; as many may be pasted beside them, or more."""
-        return min(PAGE, self._most_rows // 2)
+        return min(PAGE, self.most_rows // 2)
 
     @property
-    def _most_rows(self) -> int:
+    def most_rows(self) -> int:
         """The rows that a browser can send at once: each with its entry, its baseline and its cells."""
         return (settings.DATA_UPLOAD_MAX_NUMBER_FIELDS - PAGE) // (2 + len(self.log.typed_fields))
 
@@ -77,13 +79,15 @@ class PeriodTable:
         return {code: write_label(field) for code, field in self.log.typed_fields.items()}
 
     def find_entries(self) -> EntryQuerySet:
-        """Return the open entries in reach whose version has this log."""
+        """Return the entries in reach whose version has this log, if they are open or still lack a report."""
         code = self.register.code
         definition = self.register.definition
         versions = [version for version in Register.objects.filter(code=code) if self._has_log(version)]
         closing = [step.code for step in definition.steps.values() if step.closes]
         entries = find_visible_entries(self.request, code, WRITE if self.editable else VIEW, log=self.log.code)
-        return entries.filter(register__in=versions, ending="").exclude(step__in=closing)
+        reports = Turn.objects.filter(register_code=code, kind=TurnKind.REPORT, code=self.log.code)
+        owing = reports.exclude(remark_en="").values("entry")
+        return entries.filter(~Q(step__in=closing) | Q(pk__in=owing), register__in=versions, ending="")
 
     def _has_log(self, version: Register) -> bool:
         log = version.readable.logs.get(self.log.code) if version.readable else None
@@ -138,7 +142,7 @@ class PeriodTable:
         pasted = self._read_pasted(data, entries)
         for key, cells in pasted.cells.items():
             data.update({f"{key}-{code}": str(value) for code, value in cells.items()})
-        keys = {*read_identifiers(data.getlist("row")[: self._most_rows]), *pasted.cells}
+        keys = {*read_identifiers(data.getlist("row")[: self.most_rows]), *pasted.cells}
         rows = self.build_rows(list(entries.filter(pk__in=keys).order_by(*ORDER)), data)
         if len(rows) < len(keys):
             pasted.faults.append(_closed_meanwhile())
@@ -155,7 +159,7 @@ class PeriodTable:
             return PastedPeriod()
         named = entries.select_related(None).only("name", *ORDER)
         try:
-            pasted = read_pasted_period(text, self.log, named, self._most_rows - self.page_size)
+            pasted = read_pasted_period(text, self.log, named, self.most_rows - self.page_size)
         except Refused as refused:
             return PastedPeriod(faults=[refused])
         left = StringIO()

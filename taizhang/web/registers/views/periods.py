@@ -4,9 +4,11 @@ from typing import Any
 
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
+from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
+from taizhang.domain.registers.calculation.gaps import CLOSING_DAYS
 from taizhang.domain.registers.logs.summaries import is_filled_by_steps
 from taizhang.domain.registers.models import Register
 from taizhang.kernel.errors import N_, Refused
@@ -15,6 +17,7 @@ from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
 from taizhang.web.registers.logs.forms import PasteForm, list_periods
 from taizhang.web.registers.logs.lists import render_log_list
+from taizhang.web.registers.logs.missing_table import MISSING, MissingTable
 from taizhang.web.registers.logs.period_table import ORDER, PeriodTable
 from taizhang.web.registers.logs.selection import get_log
 from taizhang.web.registers.lookups import VIEW, WRITE, get_register, note_look
@@ -26,6 +29,7 @@ from taizhang.web.ui.lists.paging import page_links, slice_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 EARLIEST = 1900  # year of a period
+MISSING_PAGE = 25  # entries, each with all periods that it lacks
 OF_TABLE = frozenset({"period", "on", "after", "before"})  # Any other parameter asks for the list.
 
 
@@ -38,6 +42,10 @@ def period_table(request: PageRequest, code: str, log: str) -> HttpResponseBase:
         context = {**describe_tabs(request, register), "may_fill": _is_editable(request, register, log)}
         return render_log_list(request, register.definition, definition, context)
     table = _build_table(request, register, log)
+    if request.GET.get("period") == MISSING:
+        missing = MissingTable(table)
+        part = slice_rows(missing.find_entries(), ORDER, request.GET, MISSING_PAGE)
+        return _render_table(table, {"rows": missing.build_rows(part.rows), **page_links(request.GET, part)})
     part = slice_rows(table.find_entries(), ORDER, request.GET, table.page_size)
     context = {"rows": table.build_rows(part.rows), "paste_form": PasteForm(), **page_links(request.GET, part)}
     return _render_table(table, context)
@@ -50,11 +58,26 @@ def period_filling(request: PageRequest, code: str, log: str) -> HttpResponse:
     table = _build_table(request, get_register(request, code), log)
     if not table.editable:
         raise Refused(N_("This table can only be read."), N_("Open the register again."), code="registers.withdrawn")
+    if request.GET.get("period") == MISSING:
+        return _fill_missing(table)
     rows, paste_form = table.read_post()
     if paste_form.is_valid() and (saved := table.save(rows)) is not None:
         show_message(request, describe_saved(saved))
         return see_other(reverse("registers:periods", args=[code, log], query=request.GET))
     return _render_table(table, {"rows": rows, "paste_form": paste_form, "refused": True}, status=422)
+
+
+def _fill_missing(table: PeriodTable) -> HttpResponse:
+    """Save missing reports, and return to their entry or to the rest of them."""
+    request = table.request
+    missing = MissingTable(table)
+    rows, refusal = missing.read_post()
+    if refusal or (saved := missing.save(rows)) is None:
+        return _render_table(table, {"rows": rows, "refused": True, "refusal": refusal}, status=422)
+    show_message(request, describe_saved(saved))
+    if "entry" in request.GET and rows:
+        return see_other(reverse("registers:entry", args=[rows[0].entry.pk]))
+    return see_other(reverse("registers:periods", args=[table.register.code, table.log.code], query=request.GET))
 
 
 def _build_table(request: PageRequest, register: Register, log: str) -> PeriodTable:
@@ -70,7 +93,9 @@ def _is_editable(request: PageRequest, register: Register, log: str) -> bool:
 
 
 def _read_period(request: PageRequest, kind: Kind) -> Period:
-    """Return the period that the address names, else the present one."""
+    """Return the period that the address names, else the present one; for missing ones, the latest that is asked."""
+    if request.GET.get("period") == MISSING:
+        return Period.containing(request.on + CLOSING_DAYS, kind).previous
     present = Period.containing(request.on, kind)
     period = read_period(text) if (text := request.GET.get("period")) else present
     if period.kind is not kind or period.year < EARLIEST or present < period:
@@ -84,5 +109,9 @@ def _render_table(table: PeriodTable, context: dict[str, Any], status: int = 200
     request = table.request
     note_look(request, [row.entry for row in context["rows"]])
     periods = [(str(period), in_words(period)) for period in list_periods(table.period, request.on)]
-    context |= {"sheet": table, "periods": periods, **describe_tabs(request, table.register)}
+    chosen = str(table.period)
+    if request.GET.get("period") == MISSING:
+        chosen = MISSING
+        periods.insert(0, (MISSING, gettext("Missing reports")))
+    context |= {"sheet": table, "periods": periods, "chosen": chosen, **describe_tabs(request, table.register)}
     return render_page(request, "registers/periods.html", context, status=status)

@@ -25,12 +25,13 @@ def add_log_rows(*, entry: Entry, log: str, rows: Sequence[LogInput], by: Actor)
 
 
 @action
-def fill_periods(*, log: str, rows: Mapping[UUID, LogInput], by: Actor) -> list[LogRow]:
-    """Fill in a period of a log for many entries, all or none; the fields that are not given stay as they are."""
+def fill_periods(*, log: str, rows: Mapping[UUID, LogInput | list[LogInput]], by: Actor) -> list[LogRow]:
+    """Fill in one period or several of a log for many entries, all or none; fields that are not given stay."""
     entries = lock_entries(rows)
     for entry in entries:
         require_log(entry, log)
-    return write_log_rows([RowChange(entry, log, rows[entry.pk], amends=True) for entry in entries], by)
+    given = {key: own if isinstance(own, list) else [own] for key, own in rows.items()}
+    return write_log_rows([RowChange(entry, log, row, amends=True) for entry in entries for row in given[entry.pk]], by)
 
 
 @action

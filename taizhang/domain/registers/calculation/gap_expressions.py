@@ -1,0 +1,106 @@
+"""Select in the database the periods that `gaps.py` finds missing, as arrays of their first days."""
+
+from datetime import date
+from typing import Any
+
+from django.contrib.postgres.expressions import ArraySubquery
+from django.contrib.postgres.fields import ArrayField
+from django.db.models import Case, DateField, Exists, F, Q, Subquery, When
+from django.db.models.functions import Coalesce, Greatest, Least
+
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.gaps import ONE_DAY, find_last_day
+from taizhang.domain.registers.calculation.operators import Built, Template, build_literal, build_sql, is_true
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.definitions.reports import (
+    find_beginning_step,
+    find_warning_end,
+    is_continuous,
+    list_periodic_logs,
+)
+from taizhang.domain.registers.models import has_ended
+from taizhang.domain.registers.values.stored_forms import any_of
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.rules.formulas import DAY, FLAG
+
+LENGTHS = {Kind.YEAR: "1 year", Kind.HALF: "6 months", Kind.QUARTER: "3 months", Kind.MONTH: "1 month"}
+# The series runs backwards from a day with which a period begins. OFFSET keeps each bound from being calculated twice.
+OWED = """ARRAY(
+    SELECT first_on::date
+    FROM (SELECT {{}} AS begins_on, {{}} AS ends_on, {{}} AS reported OFFSET 0) AS work,
+        generate_series({{}}::timestamp, work.begins_on - {length}, -{length}) AS first_on
+    WHERE first_on >= {{}} AND first_on + {length} > work.begins_on AND first_on + {length} <= work.ends_on
+        AND NOT EXISTS (SELECT FROM unnest(work.reported) AS day WHERE day >= first_on AND day < first_on + {length})
+)"""
+
+
+def select_missing(
+    known: EntryExpressions, log: LogDefinition, since: date = date.min, until: date = date.max
+) -> Built:
+    """Select the periods that have ended without a report, as far as they lie within some days."""
+    return _select_owed(known, log, build_literal(min(known.on, until) + ONE_DAY, DAY), since)
+
+
+def match_overdue(known: EntryExpressions) -> Q:
+    """Match the entries whose light a missing report keeps from being green."""
+    conditions = []
+    for log in list_periodic_logs(known.definition):
+        warning_end = build_literal(find_warning_end(known.definition, log, known.on), DAY)
+        before = Greatest(warning_end, _select_row_day(known, log, "-on"))
+        conditions.append(has_periods(_select_owed(known, log, before, date.min)))
+    return any_of(conditions)
+
+
+def has_periods(periods: Built) -> Q:
+    """Return the condition that such an array is not empty."""
+    return is_true(build_sql("cardinality({}) > 0", FLAG, periods))
+
+
+def _select_owed(known: EntryExpressions, log: LogDefinition, before: Built, since: date) -> Built:
+    kind = log.every or Kind.MONTH
+    length = f"interval '{LENGTHS[kind]}'"
+    return Template(
+        OWED.format(length=length),
+        _select_beginning(known, log),
+        Least(before, *_list_ends(known, log)),
+        ArraySubquery(known.find_rows(log.code).order_by().values("on")),
+        build_literal(Period.containing(known.on, kind).first, DAY),
+        build_literal(since, DAY),
+        output_field=ArrayField(DateField()),
+    )
+
+
+def _select_beginning(known: EntryExpressions, log: LogDefinition) -> Built:
+    first_row = _select_row_day(known, log, "on")
+    if not is_continuous(known.definition):
+        return first_row
+    step = find_beginning_step(known.definition, log)
+    if not step:
+        return Least(first_row, F("opened_on"))
+    new_year = build_sql("date_trunc('year', {}::timestamp)::date", DAY, F("opened_on"))
+    begun_on = Greatest(Coalesce(known.day(step), F("opened_on")), new_year)
+    return Least(first_row, Case(When(Exists(known.find_taken(step)), then=begun_on)))
+
+
+def _list_ends(known: EntryExpressions, log: LogDefinition) -> list[Any]:
+    """List the days from which on no report is owed; LEAST passes over those that an entry does not have."""
+    definition = known.definition
+    closing = known.find_taken(*(code for code, step in definition.steps.items() if step.closes))
+    ends = [
+        build_literal(min(find_last_day(definition, known.on), known.on) + ONE_DAY, DAY),
+        Case(When(has_ended(known.on), then=F("ended_on"))),
+    ]
+    is_closed = has_ended(known.on)
+    if any(step.closes for step in definition.steps.values()):
+        ends.append(Subquery(closing.order_by("on").values("on")[:1]))
+        is_closed |= Q(Exists(closing))
+    if not is_continuous(definition):
+        ends.append(
+            Case(When(is_closed, then=build_literal(date.min, DAY)), default=_select_row_day(known, log, "-on"))
+        )
+    return ends
+
+
+def _select_row_day(known: EntryExpressions, log: LogDefinition, order: str) -> Built:
+    return Subquery(known.find_rows(log.code).order_by(order).values("on")[:1])

@@ -1,0 +1,106 @@
+"""Find the periods for which an entry lacks the report of a log. `gap_expressions.py` does the same in the database.
+
+A report is owed for each period from that in which the work began, as soon as its last day has come. None is owed for
+the period in which the work ended, or after the last day of the register.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date, timedelta
+from typing import TYPE_CHECKING
+
+from taizhang.domain.registers.catalogue.versions import list_all_versions
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.definitions.reports import (
+    find_beginning_step,
+    find_read_logs,
+    find_warning_end,
+    is_continuous,
+    list_periodic_logs,
+)
+from taizhang.kernel.periods import Period
+from taizhang.kernel.rules.formulas import Formula
+
+if TYPE_CHECKING:
+    from taizhang.domain.registers.calculation.states import EntryState
+
+ONE_DAY = timedelta(days=1)
+CLOSING_DAYS = timedelta(days=3)  # of a period, in which its figures are asked for
+
+
+def find_last_day(definition: RegisterDefinition, on: date) -> date:
+    """Find the last day for which a register takes reports; a later version may have extended it."""
+    if on + CLOSING_DAYS <= definition.ends_on or not list_periodic_logs(definition):
+        return definition.ends_on
+    latest = next((version for version in list_all_versions() if version.code == definition.code), None)
+    return latest.ends_on if latest else definition.ends_on
+
+
+def list_missing(state: EntryState, log: LogDefinition) -> list[Period]:
+    """List the periods that have ended without a report."""
+    return _list_owed(state, log, state.on + ONE_DAY)
+
+
+def list_overdue(state: EntryState, log: LogDefinition) -> list[Period]:
+    """List the missing periods of which the light warns: those that were skipped, and those that are long past."""
+    days = [row.on for row in state.logs.get(log.code, ())]
+    return _list_owed(state, log, max([find_warning_end(state.definition, log, state.on), *days]))
+
+
+def list_asked(state: EntryState, log: LogDefinition) -> list[Period]:
+    """List the periods for which the to-do list asks: the missing ones, and the one that is about to end."""
+    return _list_owed(state, log, state.on + CLOSING_DAYS)
+
+
+def list_missing_in(state: EntryState, formula: Formula | None) -> list[Period]:
+    """List the missing periods that make the result of a formula incomplete."""
+    logs = state.definition.logs
+    firsts = find_read_logs(state.definition, formula, state.on)
+    missing = ((period, first) for code, first in firsts.items() for period in list_missing(state, logs[code]))
+    return sorted({period for period, first in missing if period.first >= first})
+
+
+def has_overdue(state: EntryState) -> bool:
+    """Check whether a missing report of any log keeps the light of an entry from being green."""
+    return any(list_overdue(state, log) for log in list_periodic_logs(state.definition))
+
+
+def _list_owed(state: EntryState, log: LogDefinition, before: date) -> list[Period]:
+    """List the periods without a report that end before a day."""
+    days = [row.on for row in state.logs.get(log.code, ())]
+    begins_on = min([*days, *_find_beginning(state, log)], default=None)
+    if log.every is None or begins_on is None:
+        return []
+    before = min(before, *_list_ends(state, days))
+    reported = {Period.containing(day, log.every) for day in days}
+    periods = []
+    period = Period.containing(begins_on, log.every)
+    while period.last < before:
+        if period not in reported:
+            periods.append(period)
+        period = period.next
+    return periods
+
+
+def _find_beginning(state: EntryState, log: LogDefinition) -> Iterator[date]:
+    """Yield the day on which the work began, if it has. Years before that of the entry are left to earlier books."""
+    opened_on = state.entry.opened_on
+    step = find_beginning_step(state.definition, log)
+    if not is_continuous(state.definition):
+        return
+    if not step:
+        yield opened_on
+    elif taken := state.taken.get(step):
+        yield max(taken.day or opened_on, date(opened_on.year, 1, 1))
+
+
+def _list_ends(state: EntryState, reported_days: Iterable[date]) -> Iterator[date]:
+    """Yield the days from which on no report is owed."""
+    yield min(state.last_on, date.max - ONE_DAY) + ONE_DAY
+    if not is_continuous(state.definition):
+        yield date.min if state.closed else max(reported_days)
+    if state.ending and state.entry.ended_on:
+        yield state.entry.ended_on
+    steps = state.definition.steps
+    yield from (taken.on for code, taken in state.taken.items() if code in steps and steps[code].closes)
