@@ -10,12 +10,14 @@ from django.http import HttpResponse
 from taizhang.core.cache import cached_as, watch_tables
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.registers.catalogue.versions import list_all_versions
 from taizhang.domain.registers.catalogue.year_end import EndingRegister, count_entries, find_endings
 from taizhang.domain.registers.models import Entry, Register, Rollover, RolloverOutcome, StepTaken
 from taizhang.web.registers.lookups import PUBLISH
 from taizhang.web.ui.http import UNPROCESSABLE
 from taizhang.web.ui.pages import READING_METHODS, PageRequest, render_page
 
+MOST_YEARS = 5  # past ones whose totals a list offers
 CHOICE_TABLES = watch_tables(Register._meta.db_table, Rollover._meta.db_table)
 COUNTED_TABLES = watch_tables(*CHOICE_TABLES, Entry._meta.db_table, StepTaken._meta.db_table)
 
@@ -39,6 +41,16 @@ def load_year_ends(request: PageRequest, registers: Sequence[Register]) -> YearE
     count = partial(count_entries, list(year_ends.endings.values()))
     counted = cached_as(("entries at year ends", *key), count, COUNTED_TABLES)
     return replace(year_ends, endings={ending.register.code: ending for ending in counted})
+
+
+def list_past_years(request: PageRequest, register: Register, year_ends: YearEnds) -> list[int]:
+    """List the years whose lists are offered: those before a new beginning, and those whose totals have begun anew."""
+    years = {rollover.year for rollover in year_ends.restarts}
+    definition = register.definition
+    if any(map(definition.adds_up_year, definition.formulas)):
+        first = min(version.starts_on.year for version in list_all_versions() if version.code == register.code)
+        years.update(range(max(first, request.today.year - MOST_YEARS), request.today.year))
+    return sorted(years)
 
 
 def find_ended(request: PageRequest, register: Register) -> EndingRegister | None:

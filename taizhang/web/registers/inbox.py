@@ -33,7 +33,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, is_sealed
-from taizhang.domain.registers.catalogue.versions import find_live_versions
+from taizhang.domain.registers.catalogue.versions import find_live_versions, find_reporting_versions
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import (
     Deadline,
@@ -60,6 +60,8 @@ from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 MOST_SINGLE = 3  # entries with the same task that have a line each, unless nothing presses
 MOST_SHORTCUTS = 3
+# The last report of a year comes after its register has ended.
+OF_REPORTS = (TurnKind.REPORT, TurnKind.CONFIRM_ROW, TurnKind.RETURNED_ROW)
 TASK = ("register_code", "kind", "code", "is_due")
 
 
@@ -210,7 +212,10 @@ def _describe(
     versions = find_live_versions(request.on)
     sealed = find_sealed_versions()
     for task in sorted(tasks, key=lambda task: (not task.is_awaited, task.kind is TurnKind.STEP)):
-        definition = versions[task.version].readable if task.version in versions else None
+        register = versions.get(task.version)
+        if register is None and task.kind in OF_REPORTS:
+            register = find_reporting_versions(request.on).get(task.version)
+        definition = register.readable if register else None
         if definition is None:
             continue
         if isinstance(task, SingleTask):

@@ -101,7 +101,9 @@ def find_sum_address(state: EntryState, field: FieldDefinition) -> str:
 
 
 def describe_gaps(state: EntryState, field: FieldDefinition) -> str:
-    """Say which missing reports make the value of a field incomplete, if it has one."""
+    """Say which missing reports make the value of a field incomplete, or that it is an earlier year's plan."""
+    if year := state.outdated_plans.get(field.code):
+        return gettext("Plan for {year}").format(year=year)
     is_known = field.formula is not None and state.value(field.code) is not None
     return describe_incomplete(list_missing_in(state, field.formula)) if is_known else ""
 
@@ -173,6 +175,9 @@ def explain_missing(state: EntryState, field: FieldDefinition) -> str | None:
     """Say what a calculated field still needs, or that it is too large."""
     if state.is_too_large(field.code):
         return gettext("Too large to calculate")
+    if plans := state.find_outdated_plans(field.formula) if field.formula else ():
+        plan = in_words(state.definition.fields[plans[0]].label)
+        return gettext("– (needs “{field}” for {year})").format(field=plan, year=state.on.year)
     if field.sum_of:
         return gettext("– (the register that it adds up is not in use, or cannot be added up)")
     needed = ", ".join(f"“{in_words(each)}”" for each in find_missing(state, field))

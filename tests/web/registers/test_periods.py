@@ -1,14 +1,17 @@
 """One table with a row for each open entry and one period to fill in, typed or pasted."""
 
 import re
+from datetime import date
 from html import unescape
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from taizhang.domain.registers.actions.upkeep import update_all_turns
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.web.registers.logs import period_table
+from tests.domain.registers.helpers import at as actor_at
 from tests.domain.registers.logs_helpers import TEXT
 from tests.support.factories.registers import entry, log_row, register
 from tests.support.scenarios.district import browser_of
@@ -129,3 +132,32 @@ def test_the_queries_do_not_grow_with_the_entries(town, street):
     few = count(["甲园"])
     assert few == count([f"第{number}园" for number in range(6)])
     assert few[0] <= 15
+
+
+def test_one_line_asks_for_the_missing_months_and_its_table_takes_them_also_in_january(town, street, settings):
+    one, other = projects(town, "甲园", "乙园")
+    for each, months in ((one, (1, 5)), (other, (5,))):
+        for number in months:
+            log_row(each, MAY.replace(month=number), planned=10, actual=10)
+    address = at("periods", CODE, "progress") + "?period=missing"
+    todo = said(street.get("/inbox/"))
+    assert "2018年2月至4月" in todo and address in todo
+    assert "数据不完整：2018年2月至4月未填报" in said(street.get(at("entry", one.pk)))
+    assert said(street.get(at("entries", CODE))).count(">不完整<") == 2
+    assert "2018年2月至4月未填报" in said(street.get(at("entries", CODE), {"view": "chart"}))
+
+    page = said(street.get(address))
+    assert "乙园" not in page
+    sent = read_inputs(page) | {f"{one.pk}_2018-M02-planned": "10", f"{one.pk}_2018-M03-planned": "10"}
+    filling = at("period_filling", CODE, "progress") + "?period=missing"
+    sent |= {f"{one.pk}_2018-M02-actual": "9"}
+    assert (street.post(filling, sent).status_code, one.log_rows.count()) == (422, 2)
+    sent |= {f"{one.pk}_2018-M03-actual": "8"}
+    assert (street.post(filling, sent).status_code, one.log_rows.count()) == (303, 4)
+    assert street.post(filling, sent | {f"{one.pk}_2018-M03-actual": "7"}).status_code == 422
+
+    settings.TODAY = date(2019, 1, 8)
+    update_all_turns(by=actor_at(settings.TODAY))
+    assert "2018年4月、6月至12月" in said(street.get("/inbox/"))
+    assert f"{other.pk}_2018-M12-actual" in said(street.get(address))
+    assert "?on=2018-12-31" in said(street.get(at("entries", CODE)))

@@ -26,6 +26,7 @@ from taizhang.domain.registers.calculation.operators import (
 )
 from taizhang.domain.registers.calculation.past_values import select_values
 from taizhang.domain.registers.calculation.step_order import can_be_returned, is_handed_over
+from taizhang.domain.registers.calculation.yearly_plans import match_outdated_plan
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
 from taizhang.domain.registers.definitions.people import is_due_out_of_turn
@@ -115,9 +116,20 @@ class EntryExpressions:
         if field.known or field.sum_of:
             raise OnlyOneByOne
         if field.formula is not None:
-            value = self.number(field.formula)
+            value = self._unless_outdated(field.formula, self.number(field.formula))
             return Round(value, 2, output_field=COLUMNS[NUMBER]) if field.type is FieldType.MONEY else value
         return self.read(field, self.values)
+
+    def _unless_outdated(self, formula: Formula, value: Built) -> Built:
+        """Return the result of a formula; NULL where it would compare this year with an earlier year's plan."""
+        plans = self.definition.list_compared_plans(formula)
+        given = ((code, Q(IsNull(KeyTextTransform(code, self.values), False))) for code in plans)
+        is_outdated = any_of(is_given & match_outdated_plan(code, self.on) for code, is_given in given)
+        return (
+            Case(When(is_outdated, then=None), default=value, output_field=COLUMNS[formula.term.kind])
+            if plans
+            else value
+        )
 
     def read(self, field: FieldDefinition, values: Built) -> Built:
         """Return what the values of an entry or of a row have for a field, in its type."""

@@ -27,6 +27,7 @@ from taizhang.domain.registers.calculation.step_order import (
     find_steps_ahead,
 )
 from taizhang.domain.registers.calculation.sums import load_sums
+from taizhang.domain.registers.calculation.yearly_plans import load_outdated_plans
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
@@ -43,7 +44,7 @@ from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Regis
 from taizhang.domain.registers.values.queries import load_known
 from taizhang.domain.registers.values.written_texts import find_misfit
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.rules.formulas import NUMBER
+from taizhang.kernel.rules.formulas import NUMBER, Formula
 from taizhang.kernel.rules.terms import TOO_LARGE, Scope, Value
 from taizhang.kernel.tables.moments import count_hours, read_duration
 from taizhang.kernel.workdays import Calendar
@@ -139,6 +140,7 @@ class EntryState:
     returned: Sequence[StepTaken] = ()  # the steps that were sent back, in the order of their returns
     correction: StepTaken | None = None  # the proposal that waits for a second person
     last_on: date = date.max  # for which its register takes reports
+    outdated_plans: Mapping[str, int] = field(default_factory=dict)  # the earlier year of each, by its field
     _days_late: list[int] | None = field(default=None, init=False, repr=False, compare=False)
 
     def with_step(self, taken: StepTaken) -> EntryState:
@@ -213,11 +215,18 @@ class EntryState:
         field = self.definition.fields.get(name)
         if field is None:  # of a later version than that of the entry
             return None
+        if field.formula and self.find_outdated_plans(field.formula):
+            return None
         if field.sum_of:
             return self.sums.get((self.entry.pk, name))
         if field.known:
             return typed_value(field, self.known.get(field.known))
         return self._results.get(name) if field.formula else self._read(field, self.entry.values.get(name))
+
+    def find_outdated_plans(self, formula: Formula) -> list[str]:
+        """Return the fields with an earlier year's plan, with which a formula would compare this year's totals."""
+        plans = self.definition.list_compared_plans(formula) if self.outdated_plans else ()
+        return [code for code in plans if code in self.outdated_plans]
 
     @cached_property
     def _results(self) -> _Results:
@@ -427,6 +436,7 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
     calendar = load_working_days(map(find_readable_definition, {entry.register for entry in entries}))
     recalled = [(entry, find_readable_definition(entry.register)) for entry in recall_entries(entries, on)]
     sums = load_sums(recalled, on)
+    plans = load_outdated_plans(recalled, on)
     last_days = {definition: find_last_day(definition, on) for definition in {pair[1] for pair in recalled}}
     return [
         EntryState(
@@ -441,6 +451,7 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
             sorted(returned[entry.pk], key=attrgetter("removed_at", "pk")),
             proposals.get(entry.pk),
             last_on=last_days[definition],
+            outdated_plans=plans.get(entry.pk, {}),
         )
         for entry, definition in recalled
     ]

@@ -39,3 +39,12 @@ def attach_versions(entries: Iterable[Entry]) -> list[Entry]:
         if entry.register_id in versions:  # Otherwise it has just been published, and is loaded when it is needed.
             entry.register = versions[entry.register_id]
     return rows
+
+
+def find_reporting_versions(on: date) -> dict[UUID, Register]:
+    """Return the versions of the registers that ended this year or last, whose last reports may still be owed."""
+    latest = {version.code: version for version in reversed(list_all_versions())}
+    codes = {
+        code for code, version in latest.items() if not version.withdrawn_at and version.ends_on.year >= on.year - 1
+    }
+    return {version.pk: version for version in list_all_versions() if version.code in codes}

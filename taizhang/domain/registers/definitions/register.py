@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
@@ -15,7 +16,7 @@ from taizhang.core.editions import Edition
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
-from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.fillers import Filler
 from taizhang.domain.registers.definitions.lights import LightRule, join_conditions
 from taizhang.domain.registers.definitions.papers import PaperDefinition
@@ -27,6 +28,8 @@ from taizhang.kernel.rules.terms import Term
 
 DURATION = "duration"  # in the formulas of a log with a presence: the hours from its beginning to its end
 TODAY = "today"  # the day of the page
+YEAR_TOTAL = "year_total"
+OF_THE_YEAR = re.compile(r"年度|[本当今全]年|年(计划|目标|任务|预算|指标)|annual|year", re.IGNORECASE)
 # Parts and levels of formulas; Django builds a query recursively.
 LARGEST_QUERY = 1500
 DEEPEST_QUERY = 60
@@ -269,6 +272,27 @@ class RegisterDefinition:
     def dependencies(self) -> Dependencies:
         """How its fields read each other."""
         return Dependencies(self.fields, self.steps)
+
+    @cached_property
+    def yearly_plans(self) -> Mapping[str, FieldDefinition]:
+        """The numbers that hold for one year: their labels say so, and a formula compares a year's total with them."""
+        formulas = (field.formula for field in self.fields.values() if field.formula)
+        compared = (*formulas, *(check.refuse_if for check in self.checks))
+        read = {code for formula in compared if self.adds_up_year(formula) for code in self.sources_of(formula)}
+        numbers = (field for code, field in self.typed_fields.items() if code in read and field.type in NUMBERS)
+        return {
+            field.code: field for field in numbers if OF_THE_YEAR.search(field.label.zh) and field.code != self.period
+        }
+
+    def list_compared_plans(self, formula: Formula) -> list[str]:
+        """List the yearly plans with which a formula compares a total of the running year."""
+        if not (self.yearly_plans and self.adds_up_year(formula)):
+            return []
+        return sorted(self.sources_of(formula) & self.yearly_plans.keys())
+
+    def adds_up_year(self, formula: Formula) -> bool:
+        """Return whether a formula reads the total of the running year, also through calculated fields."""
+        return any(YEAR_TOTAL in part.calls for part in (formula, *self.dependencies.find_behind(formula.mentions)))
 
     @cached_property
     def is_large(self) -> bool:

@@ -3,11 +3,9 @@
 from collections.abc import Iterator
 from datetime import date
 
-from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.definitions.register import YEAR_TOTAL, LogDefinition, RegisterDefinition
 from taizhang.kernel.rules.formulas import Formula
 from taizhang.kernel.rules.terms import CALL, Term
-
-YEAR_TOTAL = "year_total"
 
 
 def list_periodic_logs(definition: RegisterDefinition) -> list[LogDefinition]:

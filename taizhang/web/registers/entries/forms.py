@@ -40,6 +40,7 @@ from taizhang.web.registers.entries.proposed_keeper import propose_keeper
 from taizhang.web.registers.entries.step_forms import Section, SectionsForm, add_first_meeting, build_sections, list_run
 from taizhang.web.registers.forms import ValuesForm
 from taizhang.web.registers.lowest_grades import read_initial
+from taizhang.web.registers.numbers import write_value
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.pages import PageRequest
 
@@ -232,16 +233,22 @@ class ChangeForm(ValuesForm):
         entry = state.entry
         ahead = _find_fields_ahead(request, state).difference(request.POST)
         fields = {code: field for code, field in entry.register.definition.typed_fields.items() if code not in ahead}
+        stored = write_initial(fields, entry.values, find_names(fields.values(), [entry.values], request.on))
         super().__init__(
             fields.values(),
             request.POST or None,
-            initial=write_initial(fields, entry.values, find_names(fields.values(), [entry.values], request.on)),
+            initial={code: value for code, value in stored.items() if code not in state.outdated_plans},
             locked=lock_fields(request, [state])[entry.pk],
             misfits=list_misfits(entry.values),
             organization=entry.organization,
             on=request.today,
         )
         self.sealed = find_sealed(fields, entry.values)
+        for code in state.outdated_plans.keys() & stored.keys():
+            sentence = gettext("Enter the plan for {year}. That for {earlier} was {plan}, and is kept.")
+            plan = write_value(fields[code], entry.values[code])
+            words = {"year": state.on.year, "earlier": state.outdated_plans[code], "plan": plan}
+            self.fields[code].help_text = sentence.format(**words)
 
 
 def _find_fields_ahead(request: PageRequest, state: EntryState) -> set[str]:

@@ -117,7 +117,8 @@ def _describe_gaps(state: EntryState, totals: Sequence[LogSummary]) -> dict[str,
     summed = (total for total in totals if state.logs.get(total.log.code))
     gaps |= {total.key: describe_incomplete(list_missing(state, total.log)) for total in summed}
     if has_overdue(state) and not state.ending:  # The periods are named below the name.
-        return {key: pgettext("number", "Incomplete") for key, sentence in gaps.items() if sentence}
+        plans = {name_column(code, definition) for code in state.outdated_plans}
+        return gaps | {key: pgettext("number", "Incomplete") for key in gaps.keys() - plans if gaps[key]}
     return gaps
 
 

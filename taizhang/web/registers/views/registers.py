@@ -18,7 +18,7 @@ from taizhang.domain.registers.versions.adoption import find_adoption
 from taizhang.domain.registers.versions.supplied import find_demo_document, find_newer_supplied
 from taizhang.web.additions import read_lines, register_page
 from taizhang.web.registers.description import describe_register
-from taizhang.web.registers.endings import load_year_ends
+from taizhang.web.registers.endings import list_past_years, load_year_ends
 from taizhang.web.registers.entries.locks import select_completable
 from taizhang.web.registers.groups import group_registers
 from taizhang.web.registers.homes import find_form_url, find_home, link_replaced
@@ -145,8 +145,10 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
     definition = register.definition
     ranking = selection.ranking
     totals, faults = add_up_list(selection)
+    year_ends = load_year_ends(request, [register])
     return {
-        "year_ends": load_year_ends(request, [register]),
+        "year_ends": year_ends,
+        "past_years": list_past_years(request, register, year_ends),
         "may_disclose": may_disclose(request, definition),
         "added": read_lines([*register_page.collect(request, register), *link_replaced(request, register)]),
         "home": find_home(register.code, request.on),

@@ -1,11 +1,13 @@
 """Refuse a change after which an entry no longer keeps the rules of its register."""
 
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from datetime import date
 
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.calculation.checks import find_too_large
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
-from taizhang.domain.registers.calculation.states import EntryState, defer_states
+from taizhang.domain.registers.calculation.states import EntryState, defer_states, load_states
 from taizhang.domain.registers.definitions.register import Check, RegisterDefinition
 from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, Register
@@ -24,6 +26,21 @@ def require_checks(
     does not keep anybody from repairing this.
     """
     _require_checks(register.definition, defer_states(entries, by.on), touched)
+
+
+def require_checks_of_past_year(register: Register, entries: Sequence[Entry], year: int, by: Actor) -> None:
+    """Refuse late rows with which the totals of a past year break a rule, by that year's own plan."""
+    definition = register.definition
+    checks = [check for check in definition.checks if definition.adds_up_year(check.refuse_if)]
+    if not checks:
+        return
+    faults = {}
+    for present, past in zip(load_states(entries, by.on), load_states(entries, date(year, 12, 31)), strict=True):
+        logs = {code: [row for row in rows if row.on <= past.on] for code, rows in present.logs.items()}
+        if fault := _find_fault(replace(past, logs=logs), checks):
+            faults[past.entry.pk] = fault
+    if faults:
+        raise EntriesRefused(faults)
 
 
 def require_state_checks(state: EntryState, touched: Collection[str]) -> None:
@@ -53,7 +70,7 @@ def _require_checks(
 def _find_fault(state: EntryState, checks: Sequence[Check]) -> Refused | None:
     """Return the first rule that an entry breaks."""
     for check in checks:
-        if check.refuse_if.holds(state):
+        if not state.find_outdated_plans(check.refuse_if) and check.refuse_if.holds(state):
             return Refused(
                 N_("“{entry}” would break a rule of this register: {check}."),
                 N_("Correct the entries. Now {formula}."),

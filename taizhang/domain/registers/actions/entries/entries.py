@@ -29,6 +29,7 @@ from taizhang.domain.registers.actions.effects.presence import recount_people
 from taizhang.domain.registers.actions.effects.proposals import has_second_person, propose, propose_values, read_changes
 from taizhang.domain.registers.actions.effects.revocations import reopen_unfounded
 from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
+from taizhang.domain.registers.actions.effects.yearly_plans import renew_plans
 from taizhang.domain.registers.calculation.states import defer_states, load_states
 from taizhang.domain.registers.catalogue.year_end import refuse_ended
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -246,6 +247,7 @@ def change_entry(*, entry: Entry, values: Mapping[str, Any], because: str = "", 
     sent = {code: field for code, field in found.register.definition.typed_fields.items() if code in values}
     read = read_values(sent, values, Place(found.organization, by.on, kept=[found.values], days=find_step_days(found)))
     changes = {code: read.get(code) for code in sent}
+    renew_plans(found, changes, by)
     change_entries(changes={found.pk: changes}, because=because, by=by)
     before = found.values
     found.values = apply_changes(before, changes)  # A correction that waits is questioned too.

@@ -12,7 +12,7 @@ from taizhang.core.doubts import report_doubts
 from taizhang.core.undo.row_log import log_rows, watch
 from taizhang.domain.notices.actions.notifications import Notification, notify_many
 from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.checks import require_checks, require_checks_of_past_year
 from taizhang.domain.registers.actions.effects.closures import protect_rows
 from taizhang.domain.registers.actions.effects.presence import count_people
 from taizhang.domain.registers.actions.effects.revocations import reopen_unfounded
@@ -88,6 +88,10 @@ def enforce_log_rules(rows: Sequence[LogRow], by: Actor, *, asks: bool = True) -
         yield
         for register, entries in group_by_register(days):
             require_checks(register, entries, by, {row.log for row in rows})
+        for year in sorted({row.on.year for row in rows if row.on.year < by.on.year}):
+            late = dict.fromkeys(row.entry for row in rows if row.on.year == year and not row.removes)
+            for register, entries in group_by_register(late):
+                require_checks_of_past_year(register, entries, year, by)
 
 
 def _try_waiting(rows: Sequence[LogRow], by: Actor) -> None:
