@@ -10,6 +10,7 @@ tenures_ended = Signal()
 # by: who acts
 ending_changed = Signal()
 records_merged = Signal()  # people: the ids of the kept record or, after undoing the merge, of both; by: who acts
+import_undoing = Signal()  # changes: the logged rows of an import, to which receivers add what goes with them
 import_undone = Signal()  # run: the import whose rows were removed or restored; by: who acts
 placement_changing = Signal()  # place: of the organisation that is about to change; by: who acts, and may be refused
 tree_changed = Signal()  # an organisation was moved, merged or closed, perhaps from a later day on; by: who acts

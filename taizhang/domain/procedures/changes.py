@@ -16,6 +16,7 @@ from taizhang.core.tracking import Changes, TableChanges
 from taizhang.domain.orgs.models import Membership, Person, PersonMerge
 from taizhang.domain.registers.models import Entry
 
+IS_FLOATING = Q(person__floating_since__isnull=False)
 EarlierRows = Mapping[UUID, Mapping[str, Any]]  # by primary key; the `remembered` columns of `tracking.py` as in JSON
 Memberships = Mapping[UUID, Sequence[Membership]]  # by person, the earliest first
 
@@ -32,7 +33,7 @@ class ActionChanges:
     written_memberships: Collection[UUID]
     earlier_memberships: Sequence[Membership]  # Unsaved copies of the rows that were changed or deleted.
     # The people whose memberships were written, with all that they have now. Newcomers are left out, because an import
-    # registers thousands, whom no entry can concern.
+    # registers thousands, whom no entry can concern, unless they are floating. Each row has `is_floating`.
     members: Memberships
     tables: Changes
 
@@ -89,9 +90,10 @@ def _load_members(written: Collection[UUID], earlier_members: set[UUID], added_p
     rows = Membership.objects.filter(pk__in=bind_keys(written)).order_by()
     if added_people:
         has_entry = Exists(Entry.objects.filter(person=OuterRef("person")))
-        rows = rows.filter(~Q(person__in=bind_keys(added_people)) | has_entry)
+        rows = rows.filter(~Q(person__in=bind_keys(added_people)) | has_entry | IS_FLOATING)
     earlier = Person.objects.filter(pk__in=bind_keys(earlier_members)).order_by().values("pk")
     members = defaultdict[UUID, list[Membership]](list, {key: [] for key in earlier_members})
-    for row in Membership.objects.filter(person__in=rows.values("person").union(earlier)).order_by("starts_on"):
+    memberships = Membership.objects.filter(person__in=rows.values("person").union(earlier))
+    for row in memberships.annotate(is_floating=IS_FLOATING).order_by("starts_on"):
         members[row.person_id].append(row)
     return dict(members)

@@ -8,11 +8,13 @@ from taizhang.core.actions import Note, action_finishing, consequences
 from taizhang.core.actor import Actor
 from taizhang.core.cache import request_cache
 from taizhang.core.tracking import Changes
+from taizhang.core.undo import row_log
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
+from taizhang.domain.orgs.signals import day_begun, import_undoing, import_undone, tree_changed
 from taizhang.domain.procedures.admission.actions.details import mirror_details
 from taizhang.domain.procedures.changes import read_changes
+from taizhang.domain.procedures.roster.actions.absences import add_entries_of_newcomers, reconcile_floating_members
 from taizhang.domain.procedures.roster.actions.entries import (
     pass_entries_to_successors,
     relocate_all_entries,
@@ -34,7 +36,7 @@ RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records
 def update_after_action(changes: Changes, notes: list[Note], **_signal: Any) -> None:
     """Bring registers into line with whatever an action has changed, so that no action has to remember them.
 
-    An action that concerns none of the six parts costs no query.
+    An action that concerns none of the parts costs no query.
     """
     if notes:
         # No part publishes a version or changes the tree, so these are read once for all.
@@ -56,6 +58,12 @@ def update_for_new_day(by: Actor, **_signal: Any) -> None:
     update_turns_for_day(by)
 
 
+@receiver(import_undoing, dispatch_uid="taizhang.entries-of-undone-people")
+def include_entries_in_undoing(changes: row_log.Changes, **_signal: Any) -> None:
+    """Let the entries that an import has opened for new floating members go with these people."""
+    add_entries_of_newcomers(changes)
+
+
 @receiver(import_undone, dispatch_uid="taizhang.turns-after-an-undone-import")
 def update_after_undone_import(run: ImportRun, by: Actor, **_signal: Any) -> None:
     """Follow an undone import that may have changed the tree, as any but that of a register can."""
@@ -71,12 +79,16 @@ def _update_in_order(changes: Changes, notes: list[Note]) -> None:
     with consequences(changes, notes):
         relocate_changed_entries(changed)
 
+    # An absence is compared with the entries that are open after that, and a new entry goes to the present branch.
+    with consequences(changes, notes):
+        reconcile_floating_members(changed)
+
     # A letter is compared with the roster only once its entry is with the right keeper.
     with consequences(changes, notes):
         reconcile_transfers(changed)
         restore_refusals(changed)
 
-    # Turns are calculated from the entries, so they wait until both have added, moved and closed theirs.
+    # Turns are calculated from the entries, so they wait until all these have added, moved and closed theirs.
     entries = update_changed_turns(changes, notes)
 
     # The same holds for the duties that steps and log rows meet, and for their points.

@@ -18,6 +18,7 @@ from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.turns.outlook import MOST_RANKED, Outlook, is_watched, rank_entries
 from taizhang.domain.registers.versions.supplied import REPLACED, find_newer_supplied
 from taizhang.web.registers.endings import load_year_ends
+from taizhang.web.registers.head_counts import count_people
 from taizhang.web.registers.homes import find_home, find_home_url
 from taizhang.web.registers.lookups import PUBLISH, REVEAL, WRITE, find_readable_entries
 from taizhang.web.registers.numbers import NAME_OF_A_PERSON
@@ -34,15 +35,16 @@ class Standing:
     red: int = 0
     yellow: int = 0
     upcoming: tuple[UUID, Outlook] | None = None
+    people: int = 0  # the different ones, if its entries are people
 
     @classmethod
-    def of(cls, count: int, outlooks: Mapping[UUID, Outlook], on: date) -> "Standing":
+    def of(cls, count: int, outlooks: Mapping[UUID, Outlook], on: date, people: int) -> "Standing":
         """Count what needs attention on a day."""
         lights = [outlook.light for outlook in outlooks.values()]
         ahead = [(key, outlook) for key, outlook in outlooks.items() if outlook.due_on and not outlook.is_late(on)]
         late = sum(outlook.is_late(on) for outlook in outlooks.values())
         upcoming = min(ahead, key=lambda pair: pair[1].due_on or on, default=None)
-        return cls(count, late, lights.count("red"), lights.count("yellow"), upcoming)
+        return cls(count, late, lights.count("red"), lights.count("yellow"), upcoming, people)
 
     @property
     def rank(self) -> tuple[bool, bool, date, int]:
@@ -144,7 +146,9 @@ def _is_gone(register: Register) -> bool:
 def _find_standings(request: PageRequest, registers: Sequence[Register]) -> dict[str, Standing]:
     """Return by their codes where registers stand; the queries do not grow with them."""
     rows = find_readable_entries(request).listed(request.on)
-    counts = dict(rows.order_by().values_list("register_code").annotate(count=Count("pk")))
+    heads = count_people(filter(None, (register.readable for register in registers)), request.on)
+    counted = list(rows.order_by().values_list("register_code").annotate(count=Count("pk"), people=heads))
+    counts = {code: count for code, count, _people in counted}
     last_year = request.on.year - 1  # deadlines go on while an office has not yet carried a register over
     live = (register for register in registers if register.withdrawn_at is None and register.ends_on.year >= last_year)
     watched = (register.code for register in live if register.readable and is_watched(register.definition))
@@ -153,4 +157,4 @@ def _find_standings(request: PageRequest, registers: Sequence[Register]) -> dict
     entries = list(rows.filter(register_code__in=ranked).prefetch_related("register"))
     for state in load_states(entries, request.on):
         states[state.entry.register_code].append(state)
-    return {code: Standing.of(count, rank_entries(states[code]), request.on) for code, count in counts.items()}
+    return {code: Standing.of(count, rank_entries(states[code]), request.on, people) for code, count, people in counted}

@@ -11,7 +11,7 @@ from taizhang.core.undo.undoing import refuse_later_acts, undo_changes
 from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, ImportUndo, Membership, Person
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.orgs.signals import ending_changed, import_undone
+from taizhang.domain.orgs.signals import ending_changed, import_undoing, import_undone
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -43,6 +43,7 @@ def undo_import(*, run: ImportRun, by: Actor) -> ImportRun:
         kind.undo(kept.changes, by)
     else:
         refuse_later_acts(applied, kind.built_on_by)
+        import_undoing.send(sender=ImportRun, changes=kept.changes)
         undo_changes(kept.changes, applied.number)
         _announce_undone_endings(kept.changes, by)
     import_undone.send(sender=ImportRun, run=run, by=by)

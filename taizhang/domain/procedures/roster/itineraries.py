@@ -16,7 +16,7 @@ from taizhang.domain.orgs.whole_tree import Place, list_all_places
 from taizhang.domain.procedures.changes import Memberships, load_memberships
 from taizhang.domain.registers.calculation.endings import DUPLICATE
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.definitions.people import find_changing_step, follows_person
+from taizhang.domain.registers.definitions.people import find_changing_step, follows_person, is_about_absences
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change
 from taizhang.domain.registers.models import EntryMove, MoveCause
@@ -141,7 +141,7 @@ def _follow_member(state: EntryState, itinerary: Itinerary, where: Whereabouts) 
     definition = state.definition
     rows = [row for row in list_own_memberships(state, where) if (row.ends_on or date.max) >= itinerary.since]
     first = next((at for at, row in enumerate(rows) if where.is_within(row.organization_id, itinerary.keeper_id)), None)
-    if first is None and not find_changing_step(definition, Change.BEGINS):
+    if first is None and not (find_changing_step(definition, Change.BEGINS) or is_about_absences(definition)):
         return
     for row in rows[first:]:
         successor_id = where.mergers.get(itinerary.keeper_id, (None,))[0]

@@ -1,7 +1,7 @@
 """Tell from a definition how its entries depend on people."""
 
 from taizhang.domain.registers.definitions.fields import PEOPLE, FieldDefinition
-from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.kernel.rules.formulas import Formula
 
@@ -40,3 +40,18 @@ def awaits_step(definition: RegisterDefinition, condition: Formula) -> bool:
 def is_due_out_of_turn(definition: RegisterDefinition, step: StepDefinition) -> bool:
     """Check whether a step's deadline counts while earlier steps are open: a day in a field, or any of an admission."""
     return bool(step.due or (step.within and find_changing_step(definition, Change.BEGINS)))
+
+
+def is_about_absences(definition: RegisterDefinition) -> bool:
+    """Check whether an entry is a time that a member spends away, of which one member can have several."""
+    return definition.of_person and find_changing_step(definition, Change.LEAVES) is not None
+
+
+def find_distinct(definition: RegisterDefinition, measure: MeasureDefinition) -> str:
+    """Return what a measure counts the different values of. Absences count as people, unless it names times (次).
+
+    Nobody has two open absences, so a measure of those needs no such care.
+    """
+    counts_all = measure.aggregate is Aggregate.COUNT and not (measure.where and awaits_step(definition, measure.where))
+    is_of_people = counts_all and is_about_absences(definition) and "次" not in measure.label.zh
+    return measure.distinct or ("person" if is_of_people else "")

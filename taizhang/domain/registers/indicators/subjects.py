@@ -32,7 +32,7 @@ from taizhang.domain.registers.calculation.scales import find_field_scale, find_
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
-from taizhang.domain.registers.definitions.people import can_end
+from taizhang.domain.registers.definitions.people import can_end, find_distinct
 from taizhang.domain.registers.definitions.register import (
     Aggregate,
     LogDefinition,
@@ -145,9 +145,8 @@ class StockBuilder(SubjectBuilder[Entries]):
         name = lazy_words(wording)
         key = f"measure.{measure.code}"
         amount = partial(entries.select_amount, measure.of, scale.factor) if measure.of else None
-        aggregate = RowAggregate(
-            key, partial(entries.match_measured, measure), amount or "", entries.name_column(measure.distinct)
-        )
+        distinct = entries.name_column(find_distinct(self._definition, measure))
+        aggregate = RowAggregate(key, partial(entries.match_measured, measure), amount or "", distinct)
         definition = format_lazy(MEASURE_DEFINITION, title=self._title)
         indicator = Indicator(f"{self._code}.{measure.code}", self._name(name), definition, scale.unit, aggregate)
         if entries.may_skip(measure):

@@ -19,11 +19,13 @@ from taizhang.domain.registers.calculation.operators import Template
 from taizhang.domain.registers.calculation.past_values import VALUES_THEN, annotate_past, select_values
 from taizhang.domain.registers.calculation.states import EntryState, iterate_states, load_states
 from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.people import is_about_absences
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.turns.outlook import MOST_RANKED, WARNINGS, Outlook, is_watched, rank_entries
 from taizhang.domain.registers.values.stored_forms import any_of
 from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.head_counts import count_people
 from taizhang.web.registers.lists.filters import (
     LATE,
     MINE,
@@ -51,6 +53,7 @@ class Ranking:
 
     count: int
     outlooks: Mapping[UUID, Outlook]
+    people: int  # the different ones, if its entries are people
 
 
 class EntrySelection:
@@ -138,7 +141,10 @@ class EntrySelection:
             return None
         entries = list(self.reached.order_by(*BY_NUMBER))
         self.states = {state.entry.pk: state for state in load_states(entries, self.request.on)}
-        return Ranking(len(entries), rank_entries(self.states.values()))
+        people = len({entry.person_id or entry.pk for entry in entries})
+        if is_about_absences(self.definition):
+            people = self.reached.aggregate(people=count_people([self.definition], self.request.on))["people"]
+        return Ranking(len(entries), rank_entries(self.states.values()), people)
 
     def load_states(self, entries: Sequence[Entry]) -> list[EntryState]:
         """Return the states of some of the entries, as the user may read them, without loading them twice."""

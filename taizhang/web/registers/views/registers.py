@@ -152,7 +152,7 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
         "may_disclose": may_disclose(request, definition),
         "added": read_lines([*register_page.collect(request, register), *link_replaced(request, register)]),
         "home": find_home(register.code, request.on),
-        "standing": Standing.of(ranking.count, ranking.outlooks, request.on) if ranking else None,
+        "standing": Standing.of(ranking.count, ranking.outlooks, request.on, ranking.people) if ranking else None,
         "is_unranked": ranking is None and is_watched(definition),
         "fields": {name_column(code, definition): field for code, field in definition.fields.items()},
         "is_named_by_key": is_named_by_key(definition),

@@ -1,10 +1,13 @@
 """Let the register of floating members and the list of members say the same, wherever it was entered."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
+from dataclasses import replace
 from datetime import date
 from typing import cast
+from uuid import UUID
 
 from taizhang.core.actor import Actor
+from taizhang.core.statements import bind_keys
 from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS, update_person
 from taizhang.domain.orgs.models import Membership, Person, Placement
@@ -69,8 +72,8 @@ def _find_floating(state: EntryState, person: Person, today: date) -> tuple[date
     return (None, "") if since and since <= last else (since, person.floating_to)
 
 
-def add_floating_members(register: Register, by: Actor) -> None:
-    """Add the floating members who have no open entry, where the definition asks for nothing else."""
+def add_floating_members(register: Register, by: Actor, people: Collection[UUID] | None = None) -> None:
+    """Add the floating members, or some of them, who have no open entry, where the definition asks for nothing else."""
     definition = register.definition
     left = find_step(definition, Change.LEAVES)
     if left is None:
@@ -80,6 +83,7 @@ def add_floating_members(register: Register, by: Actor) -> None:
         return
     keepers = Placement.objects.on(by.on).filter(kind__in=definition.kept_by).values("organization")
     floating = Membership.objects.on(by.on).filter(person__floating_since__isnull=False, organization__in=keepers)
+    floating = floating if people is None else floating.filter(person__in=bind_keys(list(people)))
     histories = []
     for row in floating.exclude(person__in=select_open_entries(register).values("person")).select_related(
         "person", "organization"
@@ -89,4 +93,6 @@ def add_floating_members(register: Register, by: Actor) -> None:
         entry = EntryInput(row.organization, {definition.key: str(row.person_id), **where}, since)
         histories.append(EntryHistory(entry, {left.code: since}))
     if histories:
-        insert_histories(register=register, entries=histories, by=by)
+        # Who may change the roster need not be among those who take the step.
+        author = replace(by, person_id=None) if definition.is_guarded or left.filled_by else by
+        insert_histories(register=register, entries=histories, by=author)

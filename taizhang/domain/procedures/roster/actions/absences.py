@@ -1,0 +1,211 @@
+"""Open, correct and close the entries of floating members when an action has changed what the roster says of them."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Q
+
+from taizhang.core.actions import Note, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, update_many
+from taizhang.core.language import in_site_language
+from taizhang.core.statements import bind_keys
+from taizhang.core.undo.row_log import Changes
+from taizhang.domain.orgs.endings import FINAL_ENDINGS
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import PastAbsence, Person
+from taizhang.domain.orgs.models.absence import AbsenceKind
+from taizhang.domain.procedures.changes import ActionChanges
+from taizhang.domain.procedures.roster.actions.floating_members import add_floating_members, find_step
+from taizhang.domain.registers.actions.effects.deadlines import end_deadlines
+from taizhang.domain.registers.actions.effects.progress import update_progress_of_all
+from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_waiting_steps
+from taizhang.domain.registers.actions.entries.entries import record_corrections
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.versions import attach_versions, list_all_versions, list_kept_codes
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.kernel.errors import N_
+
+COLUMNS = frozenset({"floating_since", "floating_to"})
+UNDOINGS = ("imports.undo", "people.undo-merge")
+BULK_VERBS = ("imports.apply", "people.merge", *UNDOINGS)  # Their notes do not say which details have changed.
+REASON = N_("Changed on the roster")
+
+
+def reconcile_floating_members(changed: ActionChanges) -> None:
+    """Let the registers of floating members follow the roster. An action that concerns none costs no query."""
+    amended = _list_amended(changed)
+    moved = {key for key, rows in changed.members.items() if any(getattr(row, "is_floating", False) for row in rows)}
+    if not (amended or moved):
+        return
+    for register in _list_registers():
+        if amended:
+            _Reconciliation(changed).run(register, amended)
+        if register.code in list_kept_codes(changed.by.on):
+            add_floating_members(register, changed.by, amended | moved)
+
+
+def add_entries_of_newcomers(changes: Changes) -> None:
+    """Count among the rows that an import has added the entries that it has opened for its new people."""
+    people = changes.get(Person._meta.label_lower, {}).get("added")
+    codes = [register.code for register in _list_registers()] if people else []
+    if not codes:
+        return
+    entries = Entry.objects.filter(register_code__in=codes, person__in=bind_keys([UUID(key) for key in people or ()]))
+    for rows in (entries, StepTaken.objects.filter(entry__in=entries)):
+        if keys := [str(key) for key in rows.values_list("pk", flat=True)]:
+            logged = changes.setdefault(rows.model._meta.label_lower, {"added": [], "changed": {}, "deleted": {}})
+            logged["added"] += keys
+
+
+def _list_amended(changed: ActionChanges) -> set[UUID]:
+    """List the stored people whose absence may have been changed."""
+    people = set[UUID]()
+    for act in changed.notes:
+        if act.verb in BULK_VERBS:
+            people.update(changed.earlier_people, [act.subject.pk] if isinstance(act.subject, Person) else ())
+        elif act.verb == "people.amend" and act.subject and not COLUMNS.isdisjoint(act.details.get("changed", ())):
+            people.add(act.subject.pk)
+    return people
+
+
+def _list_registers() -> list[Register]:
+    """List the latest version of each register of floating members."""
+    latest = {version.code: version for version in reversed(list_all_versions())}
+    usable = (version for version in latest.values() if version.readable and not version.withdrawn_at)
+    return [version for version in usable if find_step(version.definition, Change.LEAVES)]
+
+
+class _Reconciliation:
+    """The changes of the entries of one register. They record what the roster has, so they wait for no review."""
+
+    def __init__(self, changed: ActionChanges) -> None:
+        self._changed = changed
+        self._by: Actor = changed.by
+        self._reason = in_site_language(REASON)
+        self._touched: dict[UUID, Entry] = {}
+
+    def run(self, register: Register, keys: Collection[UUID]) -> None:
+        """Bring the entries of some people into line."""
+        is_kept = Q(removed_at=None) | Q(removed_because=self._reason)
+        entries = Entry.objects.of(register.code).filter(is_kept, person__in=bind_keys(list(keys)))
+        rows = [row for row in attach_versions(entries.select_for_update().order_by("pk")) if row.register.readable]
+        if not rows:
+            return
+        people = Person.objects.in_bulk({row.person_id for row in rows})
+        by_person = defaultdict[Any, list[EntryState]](list)
+        for state, row in zip(load_states(rows, self._by.on), rows, strict=True):
+            if find_step(state.definition, Change.LEAVES):
+                by_person[row.person_id].append(replace(state, entry=row))
+        for key, states in by_person.items():
+            if since := people[key].floating_since:
+                self._open(people[key], since, states)
+            else:
+                self._close(people[key], states)
+        if self._touched:
+            update_progress_of_all(list(self._touched.values()), self._by)
+
+    def _open(self, person: Person, since: date, states: Sequence[EntryState]) -> None:
+        """Leave one open entry with the roster's day and place; that of the same absence is opened again."""
+        away = [state for state in states if _is_away(state) and not state.ending]
+        same = [state for state in states if _find_departure(state) == since and not state.ending]
+        kept = next((state for state in (*same, *away) if state in away or not away), None)
+        if kept is None:
+            return
+        for double in (state for state in away if state is not kept):
+            self._remove(double.entry)
+        self._reopen(kept)
+        self._correct_place(kept, person.floating_to)
+        departure = _find_departure(kept)
+        is_moved = self._find_earlier_day(person) != since and kept.entry.opened_on != since
+        if departure != since and (departure or is_moved):
+            self._record(kept, Change.LEAVES, since)
+
+    def _close(self, person: Person, states: Sequence[EntryState]) -> None:
+        """Record the return. An undone change never happened, so its entry is removed."""
+        earlier = self._find_earlier_day(person)
+        for state in (state for state in states if _is_away(state) and state.ending not in FINAL_ENDINGS):
+            is_undone = earlier and any(act.verb in UNDOINGS for act in self._changed.notes)
+            if is_undone or not find_step(state.definition, Change.RETURNS):
+                self._remove(state.entry)
+                continue
+            absences = PastAbsence.objects.filter(person=person, kind=AbsenceKind.FLOATING).order_by("ends_on")
+            last_on = absences.filter(starts_on=earlier).values_list("ends_on", flat=True).last() if earlier else None
+            self._record(state, Change.RETURNS, last_on + ONE_DAY if last_on else self._by.on)
+
+    def _find_earlier_day(self, person: Person) -> date | None:
+        written = self._changed.earlier_people.get(person.pk, {}).get("floating_since")
+        return date.fromisoformat(written) if written else None
+
+    def _record(self, state: EntryState, change: Change, on: date) -> None:
+        """Record the step of a change on a day, in the place of one of another day."""
+        step = find_step(state.definition, change)
+        if step is None:
+            return
+        by = self._by
+        withdraw_waiting_steps([state.entry], self._reason, by)
+        if earlier := state.taken.get(step.code):
+            remove_step(earlier, self._reason, by)
+        place = state.definition.order.index(step.code)
+        taken = StepTaken(entry=state.entry, step=step.code, place=place, on=on, confirmed=True, at=by.at)
+        taken.by_person_id = by.person_id
+        taken.by_name = by.name
+        taken.note = self._reason
+        taken.since = by.at if earlier else None
+        insert_many(StepTaken, [taken])
+        note(Note("registers.step", state.entry, by, details={"steps": {step.code: on.isoformat()}}))
+        self._touched[state.entry.pk] = state.entry
+
+    def _reopen(self, state: EntryState) -> None:
+        entry = state.entry
+        if entry.removed_at:
+            entry.removed_at = None
+            entry.removed_because = ""
+            update_many(Entry, [entry], ("removed_at", "removed_because"))
+            note(Note("registers.restore", entry, self._by))
+            self._touched[entry.pk] = entry
+        for taken in _list_endings(state):
+            remove_step(taken, self._reason, self._by)
+            note(Note("registers.unstep", entry, self._by, details={"step": taken.step, "because": self._reason}))
+            self._touched[entry.pk] = entry
+
+    def _correct_place(self, state: EntryState, place: str) -> None:
+        step = find_step(state.definition, Change.LEAVES)
+        field = state.definition.fields.get(step.membership.to) if step and step.membership else None
+        if field is None or field.type not in (FieldType.TEXT, FieldType.LONG_TEXT) or (field.required and not place):
+            return
+        stored = str(state.entry.values.get(field.code) or "")
+        if stored[: Person._meta.get_field("floating_to").max_length] != place:
+            changes = {state.entry.pk: {field.code: place or None}}
+            record_corrections([state.entry], changes, self._by, self._by, self._reason)
+
+    def _remove(self, entry: Entry) -> None:
+        """Remove an entry without the usual effect on the roster, which is right already."""
+        withdraw_waiting_steps([entry], self._reason, self._by)
+        entry.removed_at = self._by.at
+        entry.removed_because = self._reason
+        update_many(Entry, [entry], ("removed_at", "removed_because"))
+        end_deadlines([entry], self._reason, self._by)
+        note(Note("registers.remove", entry, self._by, details={"because": self._reason}))
+
+
+def _is_away(state: EntryState) -> bool:
+    return state.entry.removed_at is None and not _list_endings(state)
+
+
+def _list_endings(state: EntryState) -> list[StepTaken]:
+    """List the steps with which an absence has ended."""
+    back = find_step(state.definition, Change.RETURNS)
+    codes = [code for code, step in state.definition.steps.items() if step.closes or step is back]
+    return [state.taken[code] for code in codes if code in state.taken]
+
+
+def _find_departure(state: EntryState) -> date | None:
+    step = find_step(state.definition, Change.LEAVES)
+    return state.taken[step.code].day if step and step.code in state.taken else None
