@@ -55,6 +55,7 @@ DATA = {
     "domain/records/paper/blanks.py": "arithmetic of votes that explains itself, beside its English",
     "domain/records/roll_kinds.py": "values, spoken through catalogues",
     "domain/registers/calculation/formula_words.py": "formulas that explain themselves, beside their English",
+    "domain/registers/definitions/label_words.py": "how a yearly plan and a count of times are labelled",
     "domain/registers/imports": "how units, months and keepers of a list are called in files",
     "domain/registers/imports/pasted_rows.py": "how the column of days is headed",
     "domain/registers/versions/repetition.py": "how columns are called that lists of all sorts have",

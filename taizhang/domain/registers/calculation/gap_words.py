@@ -40,4 +40,4 @@ def mark_incomplete(text: str, periods: Iterable[Period]) -> str:
 def _name_after(period: Period, before: Period | None) -> str:
     """Name a period; Chinese does not repeat the year of the one before."""
     words = period.words(active_language())
-    return words.removeprefix(f"{before.year}年") if before else words
+    return words.removeprefix(localized(zh=f"{before.year}年", en="")) if before else words

@@ -4,11 +4,9 @@ A report is owed for each period from that in which the work began, as soon as i
 the period in which the work ended, or after the last day of the register.
 """
 
-from __future__ import annotations
-
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from taizhang.domain.registers.catalogue.versions import list_all_versions
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
@@ -19,14 +17,34 @@ from taizhang.domain.registers.definitions.reports import (
     is_continuous,
     list_periodic_logs,
 )
+from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.kernel.periods import Period
 from taizhang.kernel.rules.formulas import Formula
 
-if TYPE_CHECKING:
-    from taizhang.domain.registers.calculation.states import EntryState
-
 ONE_DAY = timedelta(days=1)
 CLOSING_DAYS = timedelta(days=3)  # of a period, in which its figures are asked for
+
+
+class ReportingState(Protocol):
+    """What the state of an entry tells about its reports."""
+
+    entry: Entry
+    definition: RegisterDefinition
+    on: date
+    last_on: date
+    logs: Mapping[str, Sequence[LogRow]]
+
+    @property
+    def taken(self) -> Mapping[str, StepTaken]:
+        """The confirmed steps by their codes."""
+
+    @property
+    def ending(self) -> str:
+        """The ground on which it was closed without a step."""
+
+    @property
+    def closed(self) -> bool:
+        """Whether nothing is left to do."""
 
 
 def find_last_day(definition: RegisterDefinition, on: date) -> date:
@@ -37,23 +55,23 @@ def find_last_day(definition: RegisterDefinition, on: date) -> date:
     return latest.ends_on if latest else definition.ends_on
 
 
-def list_missing(state: EntryState, log: LogDefinition) -> list[Period]:
+def list_missing(state: ReportingState, log: LogDefinition) -> list[Period]:
     """List the periods that have ended without a report."""
     return _list_owed(state, log, state.on + ONE_DAY)
 
 
-def list_overdue(state: EntryState, log: LogDefinition) -> list[Period]:
+def list_overdue(state: ReportingState, log: LogDefinition) -> list[Period]:
     """List the missing periods of which the light warns: those that were skipped, and those that are long past."""
     days = [row.on for row in state.logs.get(log.code, ())]
     return _list_owed(state, log, max([find_warning_end(state.definition, log, state.on), *days]))
 
 
-def list_asked(state: EntryState, log: LogDefinition) -> list[Period]:
+def list_asked(state: ReportingState, log: LogDefinition) -> list[Period]:
     """List the periods for which the to-do list asks: the missing ones, and the one that is about to end."""
     return _list_owed(state, log, state.on + CLOSING_DAYS)
 
 
-def list_missing_in(state: EntryState, formula: Formula | None) -> list[Period]:
+def list_missing_in(state: ReportingState, formula: Formula | None) -> list[Period]:
     """List the missing periods that make the result of a formula incomplete."""
     logs = state.definition.logs
     firsts = find_read_logs(state.definition, formula, state.on)
@@ -61,12 +79,12 @@ def list_missing_in(state: EntryState, formula: Formula | None) -> list[Period]:
     return sorted({period for period, first in missing if period.first >= first})
 
 
-def has_overdue(state: EntryState) -> bool:
+def has_overdue(state: ReportingState) -> bool:
     """Check whether a missing report of any log keeps the light of an entry from being green."""
     return any(list_overdue(state, log) for log in list_periodic_logs(state.definition))
 
 
-def _list_owed(state: EntryState, log: LogDefinition, before: date) -> list[Period]:
+def _list_owed(state: ReportingState, log: LogDefinition, before: date) -> list[Period]:
     """List the periods without a report that end before a day."""
     days = [row.on for row in state.logs.get(log.code, ())]
     begins_on = min([*days, *_find_beginning(state, log)], default=None)
@@ -83,7 +101,7 @@ def _list_owed(state: EntryState, log: LogDefinition, before: date) -> list[Peri
     return periods
 
 
-def _find_beginning(state: EntryState, log: LogDefinition) -> Iterator[date]:
+def _find_beginning(state: ReportingState, log: LogDefinition) -> Iterator[date]:
     """Yield the day on which the work began, if it has. Years before that of the entry are left to earlier books."""
     opened_on = state.entry.opened_on
     step = find_beginning_step(state.definition, log)
@@ -95,7 +113,7 @@ def _find_beginning(state: EntryState, log: LogDefinition) -> Iterator[date]:
         yield max(taken.day or opened_on, date(opened_on.year, 1, 1))
 
 
-def _list_ends(state: EntryState, reported_days: Iterable[date]) -> Iterator[date]:
+def _list_ends(state: ReportingState, reported_days: Iterable[date]) -> Iterator[date]:
     """Yield the days from which on no report is owed."""
     yield min(state.last_on, date.max - ONE_DAY) + ONE_DAY
     if not is_continuous(state.definition):

@@ -1,6 +1,7 @@
 """Tell from a definition how its entries depend on people."""
 
 from taizhang.domain.registers.definitions.fields import PEOPLE, FieldDefinition
+from taizhang.domain.registers.definitions.label_words import OF_TIMES
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.kernel.rules.formulas import Formula
@@ -53,5 +54,5 @@ def find_distinct(definition: RegisterDefinition, measure: MeasureDefinition) ->
     Nobody has two open absences, so a measure of those needs no such care.
     """
     counts_all = measure.aggregate is Aggregate.COUNT and not (measure.where and awaits_step(definition, measure.where))
-    is_of_people = counts_all and is_about_absences(definition) and "次" not in measure.label.zh
+    is_of_people = counts_all and is_about_absences(definition) and not OF_TIMES.search(measure.label.zh)
     return measure.distinct or ("person" if is_of_people else "")

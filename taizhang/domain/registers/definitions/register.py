@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
@@ -18,6 +17,7 @@ from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.fillers import Filler
+from taizhang.domain.registers.definitions.label_words import OF_THE_YEAR
 from taizhang.domain.registers.definitions.lights import LightRule, join_conditions
 from taizhang.domain.registers.definitions.papers import PaperDefinition
 from taizhang.domain.registers.definitions.steps import Repetition, StageDefinition, StepDefinition
@@ -29,7 +29,6 @@ from taizhang.kernel.rules.terms import Term
 DURATION = "duration"  # in the formulas of a log with a presence: the hours from its beginning to its end
 TODAY = "today"  # the day of the page
 YEAR_TOTAL = "year_total"
-OF_THE_YEAR = re.compile(r"年度|[本当今全]年|年(计划|目标|任务|预算|指标)|annual|year", re.IGNORECASE)
 # Parts and levels of formulas; Django builds a query recursively.
 LARGEST_QUERY = 1500
 DEEPEST_QUERY = 60
