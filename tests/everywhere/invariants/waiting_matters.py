@@ -249,8 +249,8 @@ MATTERS = [
         lambda town, by: acknowledge_refusal(entry=town.refused_step.entry, by=by),
         mark="{town.refused_step.entry_id}",
     ),
-    Matter(Kind.STEP_RETURNED, "secretary", _read, after=EXPIRES, mark="{town.lapsed_step.entry_id}"),
-    Matter(Kind.ENTRY_ASSIGNED, "street_officer", _read, after=EXPIRES),
+    Matter(Kind.STEP_RETURNED, "secretary", _read, mark="{town.lapsed_step.entry_id}"),
+    Matter(Kind.ENTRY_ASSIGNED, "street_officer", _read),
     Matter(
         "decisions: consultations",
         "district_officer",
