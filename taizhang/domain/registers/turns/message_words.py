@@ -8,7 +8,7 @@ from django.utils import translation
 from django.utils.formats import date_format
 from django.utils.translation import gettext, pgettext
 
-from taizhang.core.language import in_words, join_sentences
+from taizhang.core.language import in_words, join_sentences, localized
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.calculation.states import EntryState
@@ -92,7 +92,7 @@ def _word_story(story: Story, *, is_first: bool) -> str:
         register = in_words(story.state.definition.title) if is_first else ""
         subject = gettext("{register} “{entry}”").format(register=register, entry=story.former_name or entry.name)
     outcomes = dict.fromkeys(outcome for item in _select_news(story) for outcome in _list_outcomes(story, item))
-    news = gettext("; ").join(outcome.rstrip(".。") for outcome in outcomes)
+    news = localized(zh="；", en=". ").join(outcome.rstrip(".。") for outcome in outcomes)
     sentence = pgettext("message", "{subject}: {news}.").format(subject=subject.strip(), news=news)
     return join_sentences(sentence, _word_reason(story))
 
