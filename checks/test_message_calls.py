@@ -20,7 +20,15 @@ from tools.update_messages import list_reused
 HAS_MESSAGE = re.compile(r"(?:\bN?_|gettext\w*)\(|{% trans")
 FEWEST_FILLINGS = 1000
 # A digest is stored directly, the kinds about reports are looked up in a table, and nothing sends those about visits.
+# The notices of registers have their own text, and are sent when their action ends.
 UNTRACED_NOTICES = {
+    "ENTRY_CONFIRMED",
+    "ENTRY_CORRECTED",
+    "ENTRY_RECORDED",
+    "ENTRY_REMOVED",
+    "STEP_REOPENED",
+    "STEP_REVOKED",
+    "STEP_UNDONE",
     "DIGEST",
     "REPORT_TO_CHECK",
     "REPORT_TO_SIGN",

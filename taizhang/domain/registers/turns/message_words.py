@@ -148,7 +148,8 @@ def _name_part(story: Story, part: StepTaken | LogRow) -> str:
         step = in_words(definition.steps[part.step].label)
         return gettext(PROPOSALS[part.proposes]).format(step=step) if part.proposes else step
     log = definition.logs[part.log]
-    day = in_words(log.find_period(part.on)) if log.every else date_format(part.on)
+    period = log.find_period(part.on)
+    day = in_words(period) if period else date_format(part.on)
     amount = None if story.is_sealed else find_row_amount(definition, part)
     name = gettext("{log} of {amount}").format(log=in_words(log.label), amount=in_words(amount)) if amount else ""
     return gettext("{log} of {day}").format(log=name or in_words(log.label), day=day)

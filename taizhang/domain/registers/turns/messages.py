@@ -60,8 +60,8 @@ def _send(news: list[News]) -> None:
         kind, notification = _build_notification(people, message, states, sealed)
         notifications[kind].append(notification)
     for kind, own in notifications.items():
-        for notification in own if kind is Kind.MEETING_CHANGED else ():  # Only this can happen to a step twice.
-            withdraw_notices(kind=kind, about_ids=filter(None, [notification.about.id]), people=notification.people)
+        if kind is Kind.MEETING_CHANGED:  # Only this can happen to a step twice, and the later notice counts.
+            withdraw_notices(kind=kind, about_ids=[row.about.id for row in own if row.about.id])
         notify_many(kind=kind, tellings=own, by=by)
 
 
