@@ -49,6 +49,8 @@ DATA = {
     "domain/orgs/inputs.py": "headings and cells of rosters",
     "domain/orgs/models": "values of the national record",
     "domain/orgs/spelling.py": "polyphonic characters of names",
+    "domain/procedures/transfers/destinations.py": "how the names of universities and enterprises end",
+    "domain/procedures/transfers/place_names.py": "how the names of provinces, cities and counties end",
     "domain/records/corrections.py": "values, spoken through catalogues",
     "domain/records/models.py": "values, spoken through catalogues",
     "domain/records/paper/uploads.py": "values, spoken through catalogues",

@@ -132,10 +132,10 @@ def test_the_issuer_downloads_a_whole_letter_within_the_daily_limit_until_it_is_
 
 
 def test_the_former_branch_prints_the_letter_as_on_its_day_without_present_details(town, transfer, mover):
-    before = fill(town.secretary, transfer)
-    assert "回族，系中共正式党员" in before
+    letters = {query: fill(town.secretary, transfer, query=query) for query in ("", "?on=2018-05-02")}
     transfer_member(person=mover, to=town.second, on=SEED.on, because="搬家", by=SEED)
-    for query in ("", "?on=2018-05-02"):
+    for query, before in letters.items():
+        assert "回族，系中共正式党员" in before
         printed = fill(town.secretary, transfer, REASON, query)
         assert printed.replace("（已作废）", "") == before.replace(mover.id_masked, BLANK).replace(MASKED_PHONE, BLANK)
     page = said(browser_of(town.secretary).get(at("document", transfer.pk)))
