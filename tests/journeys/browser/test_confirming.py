@@ -141,7 +141,9 @@ def test_an_applicant_is_a_full_member_two_years_later(district, live, screen, p
         waits = (find_end(progress, wait) for wait in (step.earliest, step.listed_from))
         settings.TODAY = on = max(filter(None, (settings.TODAY, *waits)))
         if step.meeting:
-            hold_meeting(district, step.meeting.kinds[0], on, f"讨论刘新同志{step.meeting.about[0]}事项")
+            subject = f"讨论刘新同志{step.meeting.about[0]}事项"
+            questions = [subject] if step.meeting.needs_vote else []
+            hold_meeting(district, step.meeting.kinds[0], on, *questions, topics=(subject,))
         accounts = [district.street_officer, district.secretary]
         for account in reversed(accounts) if step.owner else accounts:
             visit(screen, live, found, account)

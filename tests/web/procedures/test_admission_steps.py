@@ -125,7 +125,7 @@ class Journey:
         self.move_to(2, 2, 20)
         self.record(self.branch, "candidate", "sponsors_named", "vetted")
         assert standing(self.entry, "vetted").note == ""
-        assert "已确定入党介绍人；待支部进行政治审查。" in self.branch.open(self.branch.address).page.text_content()
+        assert "已确定入党介绍人；" in self.branch.open(self.branch.address).page.text_content()
         assert not self.branch.page.xpath("//*[@name='vetted-papers'] | //textarea[@name='vetted-words']")
         assert not self.branch.page.xpath("//textarea[@name='reports-words']")
         self.record(self.office, "schooled")

@@ -31,7 +31,16 @@ def is_long(definition: RegisterDefinition) -> bool:
 def choose_focus(card: StepCard, present: Sequence[StepLine], logs: Sequence[LogCard]) -> Focus:
     """Choose the form that was refused, else the one that the address names, else the one that is due."""
     offered = [log for log in logs if log.form]
-    return _find_chosen(card, offered) or _find_due(card, present, offered)
+    if chosen := _find_chosen(card, offered):
+        return chosen
+    return Focus() if _has_decision(card, logs) else _find_due(card, present, offered)
+
+
+def _has_decision(card: StepCard, logs: Sequence[LogCard]) -> bool:
+    """Check whether something waits for the reader's approval, whose button is then the main one."""
+    submitted = filter(None, (card.state.waiting, card.state.correction))
+    rows = (row for log in logs if log.may_write for row in log.waiting)
+    return any(map(card.may_decide, submitted)) or any(row.may_confirm for row in rows)
 
 
 def _find_chosen(card: StepCard, logs: Sequence[LogCard]) -> Focus | None:
@@ -40,7 +49,7 @@ def _find_chosen(card: StepCard, logs: Sequence[LogCard]) -> Focus | None:
         return Focus(step=card.refused.step.code)
     if refused := [log for log in logs if log.form and log.form.is_bound]:
         return Focus(log=refused[0].log.code)
-    if card.refused:
+    if card.refused or "meeting" in query:
         return Focus()
     if query.get("step") in card.forms:
         return Focus(step=query["step"])
@@ -54,12 +63,10 @@ def _find_due(card: StepCard, present: Sequence[StepLine], logs: Sequence[LogCar
     """Prefer the reader's step. In a short register, a report that is owed comes before a step that is not late."""
     state = card.state
     own = [line for line in present if line.step.code in card.forms and card.is_own(line.step)]
-    ready = [line for line in own if not card.describe_wait(line.step)]
+    ready = [line for line in own if not (card.describe_wait(line.step) or card.find_first_day(line.step))]
     urgent = [line for line in ready if is_long(state.definition) or (line.due_on and line.due_on <= state.on)]
     if urgent:
         return Focus(step=urgent[0].step.code)
-    if any(line.taken and card.may_decide(line.taken) for line in present):
-        return Focus()
     if owed := _list_owed_logs(card, logs):
         return Focus(log=owed[0].log.code)
     rounds = [form.step for form in card.forms.values() if form.step.again and card.is_own(form.step)]
