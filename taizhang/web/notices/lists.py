@@ -10,6 +10,7 @@ from taizhang.domain.notices.models.notice import CircularQuerySet, NoticeQueryS
 from taizhang.domain.notices.queries import find_kind_name, write_sentence
 from taizhang.kernel.period_kind import Kind as Length
 from taizhang.kernel.periods import Period
+from taizhang.web.notices.exported_kinds import find_exported_name
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition
@@ -22,7 +23,12 @@ INBOX_LISTING = Listing(
     Table(
         (
             Column("sentence", _("Notice"), write_sentence, width="wide"),
-            Column("kind", pgettext_lazy("notice", "Kind"), lambda row: find_kind_name(row.kind)),
+            Column(
+                "kind",
+                pgettext_lazy("notice", "Kind"),
+                lambda row: find_kind_name(row.kind),
+                exported=lambda row: find_exported_name(row.kind),
+            ),
             Column("at", _("When"), by=("at",)),
         ),
         order=("-at", "-id"),
