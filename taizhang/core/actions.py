@@ -26,6 +26,7 @@ from taizhang.core.tracking import Changes, track_changes
 from taizhang.core.verification import witness
 from taizhang.core.verification.audit_trail import Probe, hash_entry, lock_chain, lock_chain_and_probe, read_chain_head
 from taizhang.core.verification.digests import write_digests
+from taizhang.core.waiting_requests import collect_waiting
 from taizhang.kernel.identity import mask_numbers
 
 P = ParamSpec("P")
@@ -98,7 +99,7 @@ def run_action(function: Callable[P, R], /, *args: P.args, **values: P.kwargs) -
     notes: list[Note] = []
     token = _pending.set(notes)
     try:
-        with transaction.atomic():
+        with collect_waiting(), transaction.atomic():
             with collect_deferred():
                 with track_changes() as changes:
                     result = function(*args, **values)
@@ -114,9 +115,10 @@ def attempt() -> Iterator[None]:
     """Do something as one act, and take it back with its notes, whatever surrounds it."""
     token = _pending.set([])
     try:
-        with transaction.atomic(), set_deferred_aside():
+        with collect_waiting() as reports, transaction.atomic(), set_deferred_aside():
             yield
             transaction.set_rollback(True)
+            reports.clear()
     finally:
         _pending.reset(token)
 

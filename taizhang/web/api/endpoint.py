@@ -12,6 +12,7 @@ from uuid import UUID
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 
+from taizhang.core.waiting_requests import collect_waiting
 from taizhang.domain.access.roles import Permission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
@@ -90,8 +91,11 @@ class Endpoint:
 
         @wraps(view)
         def run(request: HttpRequest, *args: Any, **values: Any) -> HttpResponseBase:
-            answer = view(request, *args, **values)
-            return answer if isinstance(answer, HttpResponse) else json_response(request, answer)
+            with collect_waiting() as reports:
+                answer = view(request, *args, **values)
+            if isinstance(answer, HttpResponse):
+                return answer
+            return json_response(request, answer, waits=any(reports.values()))
 
         attributes = {one: getattr(self, one) for one in self.__dataclass_fields__}
         ENDPOINTS.append(Endpoint(**{**attributes, "view": view, "run": run}))

@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from ninja import Schema
 from pydantic import BaseModel, Field
 
+from taizhang.core.waiting_requests import collect_waiting, report_waiting
 from taizhang.domain.access.actions.keys import (
     find_idempotency_keys,
     lock_idempotency_keys,
@@ -30,17 +31,21 @@ T = TypeVar("T")
 def run_once(request: PageRequest, body: Sent) -> Iterator[bool]:
     """Run a change in one transaction; yield whether it was done before under this identifier.
 
-    The same identifier with other content, or from another person, is refused.
+    The same identifier with other content, or from another person, is refused. The stored hash also says whether the
+    request had to wait for a second person, so that a program which has missed the first answer is warned too.
     """
     digests = {body.id: hash_request(request, body)}
-    with transaction.atomic():
+    waiting_digests = {body.id: hash_request(request, body, waits=True)}
+    with transaction.atomic(), collect_waiting() as reports:
         lock_idempotency_keys(digests)
         found = find_idempotency_keys(digests, request.account)
         if found.get(body.id) is False:
-            raise other_content_error()
+            if not find_idempotency_keys(waiting_digests, request.account).get(body.id):
+                raise other_content_error()
+            report_waiting(body.id)
         yield body.id in found
         if body.id not in found:
-            save_idempotency_keys(digests, request.account, request.by.at)
+            save_idempotency_keys(waiting_digests if any(reports.values()) else digests, request.account, request.by.at)
 
 
 def act_once(request: PageRequest, body: Sent, act: Callable[[], object]) -> bool:
@@ -60,12 +65,12 @@ def refuse_used_identifier(rows: "QuerySet[Any]") -> None:
         raise other_content_error()
 
 
-def hash_request(request: PageRequest, body: BaseModel) -> str:
-    """Hash the address and content of a request."""
+def hash_request(request: PageRequest, body: BaseModel, *, waits: bool = False) -> str:
+    """Hash the address and content of a request, and whether it waits for a second person."""
     content = f"{request.method} {request.path}\n{body.model_dump_json(exclude_unset=True)}".encode(
         "utf-8", "backslashreplace"
     )
-    return hash_instruction(content)
+    return hash_instruction(content + b"\nwaits" if waits else content)
 
 
 class Dated(Schema):

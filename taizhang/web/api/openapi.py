@@ -33,6 +33,8 @@ TEXT = """The same actions and permissions as the pages, for programs. Every num
   shows a locked period with later corrections has the header `Corrected-After-Lock`.
 * A value that is possible but unlikely, such as joining the Party as a child, is stored. The answer then also has
   `warnings`, a list of sentences, and `warning_codes`, a list of their stable codes in the same order.
+* If all or part of an accepted change takes effect only after a second person or an office has approved it, the answer
+  has a warning with the code `api.waiting`. So has the answer to a repetition of that request.
 * Lists come in parts: follow `next` and `previous`, which stand in the header `Link` too.
 """
 ALWAYS = (400, 401, 403, 404, 405, 406, 422, 429)

@@ -65,13 +65,14 @@ class Created:
     answer: BaseModel
 
 
-def json_response(request: HttpRequest, answer: BaseModel | Created) -> HttpResponse:
-    """Return an answer with its version, or 304 if the client has it already."""
+def json_response(request: HttpRequest, answer: BaseModel | Created, *, waits: bool = False) -> HttpResponse:
+    """Return an answer with its version and its warnings, or 304 if the client has it already."""
     status, model = (201, answer.answer) if isinstance(answer, Created) else (200, answer)
     assert isinstance(model, BaseModel)  # noqa: S101  # for the type checker
     content = model.model_dump_json().encode()
     tag = _tag(content)
-    if remarks := _describe_doubts(getattr(request, "doubts", ())):  # about this request, and so no part of the version
+    doubts = [*getattr(request, "doubts", ()), *([_build_waiting_warning()] if waits else [])]
+    if remarks := _describe_doubts(doubts):  # about this request, and so no part of the version
         content = json.dumps({**model.model_dump(mode="json"), **remarks}, ensure_ascii=False).encode()
     if request.method in ("GET", "HEAD") and _known(request, "If-None-Match", tag):
         response = HttpResponse(status=304)
@@ -132,6 +133,13 @@ def api_address(path: str, **query: Any) -> str:
 def day_parameter(request: PageRequest) -> dict[str, str]:
     """Return the query that keeps the answer's day in an address."""
     return {"on": request.on.isoformat()} if request.on != request.today else {}
+
+
+def _build_waiting_warning() -> Doubt:
+    return Doubt(
+        N_("The request was accepted, but all or part of it takes effect only after another person has approved it."),
+        code="api.waiting",
+    )
 
 
 def _describe_doubts(doubts: Sequence[Doubt]) -> dict[str, list[str]]:

@@ -35,7 +35,17 @@ def test_a_program_imports_meetings_and_accepts_their_days_of_entry_by_a_request
     assert problem(send(officer, rows)) == (422, "imports.meetings")
     made = send(officer, rows, "meetings").json()
     assert [question["key"] for question in made["questions"]] == ["source"]
-    assert officer.post(f"imports/{made['id']}/application", {"id": new()}).json()["added"] == 1
+    assert "warnings" not in made  # The preview has submitted the record only as a trial.
+    applied = officer.post(f"imports/{made['id']}/application", {"id": new()}).json()
+    assert (applied["added"], applied["warning_codes"]) == (1, ["api.waiting"])
+    recorder = program("recorder")
+    [record] = recorder.get("activities").json()["items"]
+    sent = {"id": new(), "organization": "HJ1", "institutions": ["L04"], "title": "讲宪法", "held_on": "2018-05-16"}
+    refusal = recorder.put(record["href"], sent, if_match="*").json()
+    assert (refusal["code"], refusal["remedy"]) == (
+        "records.not-yours",
+        "Ask the reviewing office to return it, and then change it.",
+    )
     decided = officer.post(f"imports/{made['id']}/entry-days", {"id": new(), "accepted": True})
     assert decided.json() == {"accepted": 1}
 

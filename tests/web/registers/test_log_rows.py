@@ -89,7 +89,8 @@ def test_programs_correct_confirm_and_remove_rows(town, project, colleague):
     first = program_of(town.reloaded("district_officer"))
     second = program_of(colleague)
     rows = f"registers/entries/{project.pk}/log-rows"
-    first.post(rows, {"id": new(), "log": "payments", "rows": [{"on": "2018-05-02", "values": {"amount": 600}}]})
+    sent = {"id": new(), "log": "payments", "rows": [{"on": "2018-05-02", "values": {"amount": 600}}]}
+    assert [first.post(rows, sent).json()["warning_codes"] for _ in range(2)] == [["api.waiting"]] * 2
     assert first.get("registers/log-rows/waiting").json()["items"] == []
     (waiting,) = second.get("registers/log-rows/waiting").json()["items"]
     row = f"registers/log-rows/{waiting['id']}"
@@ -102,7 +103,8 @@ def test_programs_correct_confirm_and_remove_rows(town, project, colleague):
     row = f"registers/log-rows/{answer['successor']}"
     first.post(f"{row}/confirmation", {"id": new()})
     request = first.post(f"{row}/removal", {"id": new(), "because": "重复"}).json()["successor"]
-    second.post(f"registers/log-rows/{request}/confirmation", {"id": new()})
+    assert first.post(f"{row}/removal", {"id": new(), "because": "重复"}).json()["warning_codes"] == ["api.waiting"]
+    assert "warnings" not in second.post(f"registers/log-rows/{request}/confirmation", {"id": new()}).json()
     assert (first.get(rows).json()["items"], first.get(row).json()["state"]) == ([], "ended")
 
 

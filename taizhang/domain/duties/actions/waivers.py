@@ -13,6 +13,7 @@ from taizhang.core.bulk import insert_many
 from taizhang.core.language import in_site_language
 from taizhang.core.reasons import WAIVER_REASON, require_reason
 from taizhang.core.repetition import require_same
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
@@ -56,6 +57,7 @@ def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver | None:
     if waiver := Waiver.objects.filter(duty=duty).first():
         return require_same(waiver, sent, refusal=already_waived_error(waiver))
     if find_requests().filter(duty=duty, **sent).exists():
+        report_waiting(duty.pk)
         return None
     for _duty, refusal in waive_duties(duty_ids=[duty.pk], because=because, by=by).refused:
         raise refusal
@@ -248,6 +250,7 @@ def _request_waivers(duties: Sequence[Duty], because: str, by: Actor) -> None:
     earlier = find_open_requests(by.on).filter(because=because, by_person_id=by.person_id).first()
     source_id = earlier.source_id if earlier else uuid7()
     keys = [duty.pk for duty in duties]
+    report_waiting(*keys)
     judge_duties(duty_ids=keys, kind=JudgementKind.WAIVER_PENDING, source_id=source_id, because=because, by=by)
     Explanation.objects.filter(duty__in=duties).answer(in_site_language(N_("A waiver has been requested.")), by)
     for duty in duties:

@@ -10,6 +10,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import collect_doubts, listen_for_doubts
 from taizhang.core.reasons import CORRECTION_ANSWER, GENERAL_REASON, require_reason
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import withdraw_notices
@@ -51,6 +52,7 @@ def request_correction(*, entry: RecordEntry, because: str = "", id: UUID | None
     stated_at = _find_stated_moment(earlier, entry, by)
     difference = try_correction(activity=activity, entry=entry, stated_at=stated_at, by=by)
     because = _read_reason(because, difference)
+    report_waiting(activity.pk)
     values = {"state": CorrectionState.WAITING, "difference": dump(difference), "because": because}
     if earlier is not None and id is None and all(getattr(earlier, name) == value for name, value in values.items()):
         return earlier
@@ -84,6 +86,7 @@ def accept_correction(*, correction: Correction, answer: DoubtAnswer | None = No
     if current != correction.difference:
         correction.difference = current
         correction.save(update_fields=["difference"])
+        report_waiting(activity.pk)
         note(Note("records.update-correction", activity, by))
         return correction
     text = CORRECTION_ANSWER.clean(answer.text) if answer else ""

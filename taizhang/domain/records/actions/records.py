@@ -15,6 +15,9 @@ from taizhang.core.bulk import copy_rows, insert_many
 from taizhang.core.doubts import report_doubts
 from taizhang.core.inputs import read_inputs, serialize_inputs
 from taizhang.core.statements import bind_keys, prepare_all
+from taizhang.core.waiting_requests import report_waiting
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.late_changes import (
     build_locked_refusal,
     report_late_entries,
@@ -252,6 +255,8 @@ def submit_record(*, entry: RecordEntry, by: Actor) -> Activity:
     if existing is None:
         return submit_records(entries=[(entry, by)], by=by)[0]
     refuse_other_organization(existing, entry)
+    if existing.submission.state == State.SUBMITTED:
+        report_waiting(existing.submission_id)
     if existing.submission.state in (State.SUBMITTED, State.APPROVED):
         return require_same_record(existing, entry)
     return revise_record(entry=entry, by=by)
@@ -353,6 +358,7 @@ def _hand_in_again(activity: Activity, submission: Submission, plan: Plan, by: A
     title = plan.entry.title.strip()
     if submission.state == State.SUBMITTED:
         Submission.objects.filter(pk=submission.pk).update(label=title)
+        report_waiting(submission.pk)
         return
     hand_in(
         subject_kind=ACTIVITY_SOURCE,
@@ -410,12 +416,24 @@ def _refuse_revision(submission: Submission, by: Actor) -> None:
             code="records.approved",
         )
     if submission.state == State.SUBMITTED and submission.submitted_by_id != by.person_id:
-        raise Refused(
-            N_("While a record is waiting for review, only {name}, who submitted it, can change it."),
-            N_("Ask for it to be returned, or ask {name} to change it."),
+        raise _build_submitter_refusal(submission, by.on)
+
+
+def _build_submitter_refusal(submission: Submission, on: date) -> Refused:
+    """Point to the submitter only if that person can record for the organisation, which an importer often cannot."""
+    recorders = policy.holders(Permission.RECORDS_WRITE, on=on, organization_id=submission.organization_id)
+    if submission.submitted_by_id not in recorders:
+        return Refused(
+            N_("This record cannot be changed while it is waiting for review."),
+            N_("Ask the reviewing office to return it, and then change it."),
             code="records.not-yours",
-            name=submission.submitted_by_name,
         )
+    return Refused(
+        N_("While a record is waiting for review, only {name}, who submitted it, can change it."),
+        N_("Ask for it to be returned, or ask {name} to change it."),
+        code="records.not-yours",
+        name=submission.submitted_by_name,
+    )
 
 
 def _find_reviewers(plans: Sequence[Plan]) -> list[UUID]:

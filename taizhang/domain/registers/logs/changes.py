@@ -8,6 +8,7 @@ from typing import Any
 from uuid import UUID
 
 from taizhang.core.actor import Actor
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.registers.calculation.checks import require_row_checks
 from taizhang.domain.registers.calculation.states import calculate_row
 from taizhang.domain.registers.definitions.register import LogDefinition
@@ -111,6 +112,8 @@ class _Builder:
             waiting = self._find_waiting(row)
         require_filler(row, self._rights)
         if _repeats(log, row, waiting or row.replaces):
+            if waiting is not None:
+                report_waiting(waiting.pk)
             return None
         if waiting is not None:
             raise _waits(waiting)

@@ -10,6 +10,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.statements import bind_keys, prepare_all
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.orgs.waiting import readdress
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import N_, Refused
@@ -44,6 +45,7 @@ def submit(
     submission: Submission | None = existing.select_for_update().first()
     if submission is None:
         return submit_many(entries=[entry], by=by)[0]
+    report_waiting(submission.pk)
     if submission.state == State.SUBMITTED and submission.submitted_by_id == by.person_id:
         return submission
     before = State(submission.state)
@@ -74,6 +76,7 @@ def submit_many(*, entries: Sequence[Entry], by: Actor) -> list[Submission]:
     insert_many(Step, steps)
     for each, actor in zip(submissions, actors, strict=True):
         note(_note(each, actor))
+    report_waiting(*(submission.pk for submission in submissions))
     return submissions
 
 

@@ -10,6 +10,7 @@ from django.db import connection
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
+from taizhang.core.waiting_requests import report_decided
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.waiting import find_current_offices, readdress
@@ -99,6 +100,7 @@ def _write(moved: list[Submission], steps: list[Step], move: Move, by: Actor) ->
         each.decided_by_id = person
         each.decided_by_name = name
         each.decided_at = at
+    report_decided(*(submission.pk for submission in moved))
     insert_many(Step, steps)
     for each, step in zip(moved, steps, strict=True):
         note(_note(each, step, by))

@@ -5,6 +5,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import SECOND_LOOK_REASON
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
 from taizhang.domain.reviews.objections import AWAITS_ANSWER, ObjectionRules
@@ -40,6 +41,7 @@ def object_to_verdict(*, look: Look, words: str, id: UUID | None = None, by: Act
     if party is None:
         raise _not_party_error()
     words = RULES.clean_text(words)
+    report_waiting(look.pk)
     if waiting := look.objections.filter(AWAITS_ANSWER, organization=party).first():
         RULES.require_repetition(waiting, words, id)
         return waiting

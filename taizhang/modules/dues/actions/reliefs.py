@@ -13,6 +13,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.core.inputs import find_input_problems
 from taizhang.core.repetition import require_same
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
@@ -80,6 +81,7 @@ def request_relief(*, entry: ReliefEntry, by: Actor) -> Relief:
     report_booking(organization_id, relief.first_month)
     relief.save(force_insert=True)
     _notify_office(relief, by)
+    report_waiting(relief.pk)
     note(Note("dues.request", relief, by))
     return relief
 

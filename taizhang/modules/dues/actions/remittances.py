@@ -6,6 +6,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
@@ -76,6 +77,7 @@ def remit_dues(*, entry: RemittanceEntry, by: Actor) -> Remittance:
     remittance.save(force_insert=True)
     if receiver is not None:
         _notify_receiver(remittance, place, receiver, by)
+        report_waiting(remittance.pk)
     note(Note("dues.return" if is_return else "dues.remit", remittance, by))
     return remittance
 

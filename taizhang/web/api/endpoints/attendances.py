@@ -9,6 +9,7 @@ from django.db import transaction
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.actions.keys import (
     find_idempotency_keys,
     lock_idempotency_keys,
@@ -22,6 +23,7 @@ from taizhang.domain.records.attendance import RecordRequirements
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, Absence, RecordEntry
 from taizhang.domain.records.models import Activity, Attendance, Presence
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.workflow import State
 from taizhang.web.api.endpoint import get, post, read_filter
 from taizhang.web.api.endpoints.activities import lock_activity, require_matching_activity
 from taizhang.web.api.idempotency import hash_request
@@ -96,6 +98,8 @@ def batch(request: PageRequest, key: UUID, body: PresencesSent) -> Receipts:
         lock_idempotency_keys([key])
         sent = _Sent.of(request, body.items)
         if all(sent.known.get(presence_sent.id) for presence_sent in body.items):
+            if activity.submission.state == State.SUBMITTED:
+                report_waiting(activity.submission_id)
             return Receipts.of([receipt(presence_sent.id, DUPLICATE) for presence_sent in body.items])
         lock_activity(key)
         roll = _Roll(activity)

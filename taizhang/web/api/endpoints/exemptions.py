@@ -4,10 +4,12 @@ from datetime import date, datetime
 from functools import partial
 from uuid import UUID
 
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.memberships import exempt_person, lift_exemption
 from taizhang.domain.orgs.models import Exemption as Approved
 from taizhang.domain.orgs.models.person import Ground
+from taizhang.domain.records.exemptions import find_unconfirmed_roster
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import Dated, EndSent, add_dated, change_dated, dated_fields
 from taizhang.web.api.responses import Created, Items
@@ -58,7 +60,11 @@ def exempting(request: PageRequest, key: UUID, body: ExemptionSent) -> Items[Exe
     person = find_person(request, key)
     data = body.model_dump(exclude={"id"})
     tell = partial(exemptions, request, key)
-    return add_dated(request, body, tell, lambda: exempt_person(person=person, **data, by=request.by))
+    answer = add_dated(request, body, tell, lambda: exempt_person(person=person, **data, by=request.by))
+    # No action stores this request for confirmation: it follows from the number of exempt members.
+    if find_unconfirmed_roster(person.pk, max(body.starts_on, request.today)):
+        report_waiting(person.pk)
+    return answer
 
 
 @post(

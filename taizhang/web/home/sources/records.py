@@ -37,7 +37,6 @@ class Unfinished:
     unshown_cause: str
     submission__state: State
     submission__submitted_by_id: UUID | None
-    submission__submitted_by_name: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,9 +74,9 @@ def _describe(request: PageRequest, record: Unfinished) -> ToDo:
     line = replace(line, note=remedy.request, icon="edit", when=capfirst(str(TO_COMPLETE)))
     if record.submission__submitted_by_id == request.account.person_id:
         return replace(line, action=remedy.action, action_url=remedy.build_url(record.pk))
-    # Only its submitter may change a waiting record.
-    submitter = gettext("only {name} can change it").format(name=record.submission__submitted_by_name)
-    return replace(line, note=f"{line.note} · {submitter}", action=pgettext("inbox", "View"))
+    # Only its submitter may change a waiting record, and an office that has imported it cannot.
+    advice = gettext("to change it, ask for it to be returned")
+    return replace(line, note=f"{line.note} · {advice}", action=pgettext("inbox", "View"))
 
 
 def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:

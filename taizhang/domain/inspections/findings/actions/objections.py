@@ -7,6 +7,7 @@ from uuid import UUID
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import GENERAL_REASON
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
@@ -55,6 +56,7 @@ def object_to_finding(*, finding: Finding, words: str, by: Actor) -> FindingObje
     """Deny that the named records are false. They stay so until the objection is upheld."""
     finding = lock_finding(finding, *STANDING_STATES)
     words = RULES.clean_text(words)
+    report_waiting(finding.pk)
     if waiting := finding.objections.waiting().first():
         RULES.require_repetition(waiting, words)
         return waiting

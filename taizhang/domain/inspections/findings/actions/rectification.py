@@ -6,6 +6,7 @@ from uuid import UUID
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import build_saved_refusal
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.findings.responsible_office import (
@@ -85,6 +86,7 @@ def submit_rectification(*, finding: Finding, words: str = "", upload: ProgressF
     finding = lock_finding(finding, *OPEN_STATES, FindingState.HANDED_IN)
     if finding.state is FindingState.HANDED_IN:
         _require_same_progress(finding, words, upload)
+        report_waiting(finding.pk)
         return finding
     what = finding.rectification
     if what.planned_at is None:

@@ -6,6 +6,7 @@ from typing import Any
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.actions.effects.submissions import submit_step, withdraw_step
 from taizhang.domain.registers.models import Entry, StepTaken
@@ -33,6 +34,7 @@ def propose(entry: Entry, closure: Closure, proposal: Proposal, by: Actor, **col
     """Submit a proposal to the office of a confirmed step; an entry has one at a time."""
     if waiting := entry.steps_taken.proposals().first():
         if waiting.proposes == proposal != Proposal.CORRECTION and waiting.reopens_id == closure.taken.pk:
+            report_waiting(waiting.pk)
             return waiting
         raise EntriesRefused({entry.pk: refuse_while_proposed(waiting)})
     kept = {name: getattr(closure.taken, name) for name in ("step", "place", *CORRECTED_COLUMNS)}
@@ -60,6 +62,7 @@ def propose_values(entry: Entry, closure: Closure, changes: Mapping[str, Any], b
     waiting = entry.steps_taken.proposals().filter(proposes=Proposal.CORRECTION).first()
     if waiting and waiting.proposed_fields:
         if all(code in waiting.proposed_fields and is_same(changes, read_changes(waiting), code) for code in fields):
+            report_waiting(waiting.pk)
             return waiting
         if waiting.by_person_id == by.person_id:
             because = because or waiting.note

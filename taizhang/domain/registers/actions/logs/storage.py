@@ -10,6 +10,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, update_many
 from taizhang.core.doubts import report_doubts
 from taizhang.core.undo.row_log import log_rows, watch
+from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.notices.actions.notifications import Notification, notify_many
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.actions.effects.checks import require_checks, require_checks_of_past_year
@@ -60,6 +61,7 @@ def _store(rows: Sequence[LogRow], by: Actor) -> None:
     if waiting := [row for row in rows if not row.confirmed]:
         _try_waiting(waiting, by)
         _notify_confirmers(waiting, by)
+        report_waiting(*(row.pk for row in waiting))
 
 
 def take_effect(rows: Sequence[LogRow], by: Actor) -> None:
