@@ -4,7 +4,8 @@ A request is a user name and an address, with a space between them.
 """
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from hashlib import sha256
 from io import BytesIO
 from typing import Any
 
@@ -20,6 +21,8 @@ Answer = dict[str, Any]
 # These answers describe the product, not the district, so their lists may grow.
 CATALOGUES = ("/api/v1/indicators", "/api/v1/me", "/api/v1/openapi.json", "/api/v1/templates")
 SUMMED = ("/api/v1/indicators/table", "/api/v1/measures")
+PROSE = ("column 1 of 消息",)  # The sentences of messages are for people, and may be reworded.
+MAX_TEXT_LENGTH = 600  # characters
 
 
 class Reader:
@@ -44,7 +47,9 @@ def list_breaks(request: str, released: Answer, current: Answer) -> Iterator[str
     is_catalogue = request.split(" ")[1].partition("?")[0] in CATALOGUES
     for key, before in released.items():
         now = current.get(key)
-        if now is None or before is None:
+        if key in PROSE:
+            is_kept = now is not None
+        elif now is None or before is None:
             is_kept = now == before
         elif key == "fields":
             is_kept = set(before) <= set(now)
@@ -54,6 +59,12 @@ def list_breaks(request: str, released: Answer, current: Answer) -> Iterator[str
             is_kept = now >= before if is_catalogue and key.startswith("rows") else now == before
         if not is_kept:
             yield key
+
+
+def abridge(values: Iterable[str]) -> str:
+    """Join values into one text, or into its hash if it is long."""
+    text = "|".join(values)
+    return text if len(text) <= MAX_TEXT_LENGTH else f"sha256:{sha256(text.encode()).hexdigest()[:16]}"
 
 
 def _describe(client: Client, address: str) -> Answer:
@@ -76,7 +87,7 @@ def _describe_json(parts: list[Any], *, is_summed: bool) -> Answer:
     """List the fields with their types, and count the rows of the outermost lists over all parts of an answer."""
     fields = set()
     numbers = Counter()
-    for path, value in (item for part in parts for item in _flatten(part, "")):
+    for path, value in (item for part in parts for item in flatten(part, "")):
         is_number = type(value) in (int, float)
         fields.add(path)
         if isinstance(value, list) and "[]" not in path:
@@ -88,18 +99,18 @@ def _describe_json(parts: list[Any], *, is_summed: bool) -> Answer:
     return {**{key: round(number, 4) for key, number in numbers.items()}, "fields": sorted(fields - {""})}
 
 
-def _flatten(value: Any, path: str) -> Iterator[tuple[str, Any]]:
+def flatten(value: Any, path: str) -> Iterator[tuple[str, Any]]:
     yield path, value
     if isinstance(value, dict):
         for name, part in value.items():
-            yield from _flatten(part, f"{path}.{name}".removeprefix("."))
+            yield from flatten(part, f"{path}.{name}".removeprefix("."))
     elif isinstance(value, list):
         for part in value:
-            yield from _flatten(part, f"{path}[]")
+            yield from flatten(part, f"{path}[]")
 
 
 def _describe_workbook(content: bytes, address: str) -> Answer:
-    """List the sheets, and of each its headings by position and its number of rows."""
+    """List the sheets, and of each its headings by position, its number of rows and its cells."""
     book = CalamineWorkbook.from_filelike(BytesIO(content))
     answer: Answer = {"sheets": book.sheet_names}
     for name in book.sheet_names:
@@ -112,4 +123,6 @@ def _describe_workbook(content: bytes, address: str) -> Answer:
             answer[f"lines of {name}"] = [row[1] for row in rows]
         else:
             answer[f"rows of {name}"] = len(rows)
+        for number, cells in enumerate(zip(*rows, strict=True), 1):
+            answer[f"column {number} of {name}"] = abridge(cells)
     return answer

@@ -11,6 +11,7 @@ from taizhang.config import cli
 from taizhang.config.data_folder import find_data_folder
 from taizhang.config.postgres.server import ensure_running
 from taizhang.config.processes import run_taizhang
+from tests.support.plugins.repeatable import TEST_MOMENT, clock_at
 
 
 def main(folder: Path) -> None:
@@ -21,7 +22,8 @@ def main(folder: Path) -> None:
     cli.prepare()
     from tests.operation.releases.answer_requests import record_answers
 
-    answers = record_answers(set(yaml.safe_load((folder / "export_headings.yaml").read_text("utf-8"))))
+    with clock_at(TEST_MOMENT.timestamp()):  # Some cells depend on the time of day.
+        answers = record_answers(set(yaml.safe_load((folder / "export_headings.yaml").read_text("utf-8"))))
     lines = (json.dumps({request: answer}, ensure_ascii=False)[1:-1] for request, answer in answers.items())
     (folder / "answers.json").write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
 

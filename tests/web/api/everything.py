@@ -126,7 +126,8 @@ JUDGING: dict[str, Any] = {
     "second_look_withdrawal": {},
 }
 PARTS_OF_ADDRESSES = {"code": "HJ1", "kind": "monthly-report", "picture": new(), "item": new()}
-PARTS = ("district_officer", "recorder")  # between them they may do whatever the interface offers
+# Between them, the first two may do whatever the interface offers. The requests of the third wait more often.
+PARTS = ("district_officer", "recorder", "street_officer")
 
 
 @dataclass(frozen=True)
@@ -303,7 +304,8 @@ def advised(cast: Cast) -> None:
 def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) -> dict[str, dict[str, Any]]:
     """The nouns in addresses, by room; by call where that takes another."""
     owed = Duty.objects.filter(organization=cast.first).order_by("due_on", "id")
-    waive_duty(duty=owed[1], because=BECAUSE, by=actor(cast.street_officer))
+    waived = owed.filter(institution="L14")[0]
+    waive_duty(duty=waived, because=BECAUSE, by=actor(cast.street_officer))
     Activity.objects.filter(pk=done.pk).update(doubts=["records.no-content"], doubt_answer="")  # for a second look
     entry = PointEntry.objects.filter(source_id=done.pk).order_by("id")[0]
     new_member = member(cast.first, standing=Standing.PROBATIONARY, joined_on=date(2017, 5, 1))
@@ -318,8 +320,8 @@ def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) ->
         "submission_reversal": done.submission_id,
         "second_look_verdict": done.pk,
         "second-looks": second_look(waits).pk,
-        "duties": owed[0].pk,
-        "duty_waiver_withdrawal": owed[1].pk,
+        "duties": owed.filter(institution="L05")[0].pk,
+        "duty_waiver_withdrawal": waived.pk,
         "points": entry.pk,
         "imports": import_run(cast).pk,
         "fillings": upload(by=actor(cast.district_officer)).pk,
