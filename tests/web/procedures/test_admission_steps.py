@@ -140,7 +140,7 @@ class Journey:
         assert "admitted" not in state(self.entry, django_settings.TODAY).taken  # Its meeting was not in sight.
         self.record(self.branch, "admitted")
         day = self.move_to(2, 6, 12)
-        assert "上级党委派人谈话 · " in self.office.open(at("entries", CODE)).page.text_content()
+        assert "街道派人谈话" in self.office.open(at("entries", CODE)).page.text_content()
         both = at("entry", self.entry.pk) + "?step=interviewed&with=following"
         assert "会议记录尚待审核" in self.office.open(both).page.text_content()
         self.record(self.office, "interviewed", "approved")

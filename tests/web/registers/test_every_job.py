@@ -14,6 +14,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.calculation.step_order import find_end
 from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.steps.sentences import name_task
 from taizhang.packs import REGISTERS
 from tests.support.factories import access, orgs
 from tests.support.factories.registers import register
@@ -54,10 +55,6 @@ def staff(town):
         "district": [town.district_officer, hire(Role.DISTRICT_OFFICE, town.district)],
         "stranger": [hire(Role.SECRETARY, town.joint)],
     }
-
-
-def name_task(step):
-    return (step.task or step.label).zh
 
 
 class Job:

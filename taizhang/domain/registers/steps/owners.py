@@ -145,7 +145,7 @@ class Owners:
 
 
 def describe_turns(states: Sequence[EntryState], on: date, *, for_workbook: bool = False) -> dict[UUID, str]:
-    """Say for whom and for what each entry waits; "" if for nobody, or only for a waiting time to pass."""
+    """Say for exports whom each entry waits for; "" if nobody. Pages use the sentences of `sentences.py` instead."""
     owners = Owners(states, on)
     sentences = {state.entry.pk: "" for state in states}
     for state in states:

@@ -1,11 +1,14 @@
 """Find the step that its receiver can send back, and the steps and log rows that were sent back."""
 
+from datetime import timedelta
 from itertools import takewhile
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from taizhang.core.days import end_of_day
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.calculation.step_order import changes_hands, find_filler
+from taizhang.domain.registers.calculation.step_order import changes_hands, find_filler, find_returned
+from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.domain.registers.steps.closures import Reviewers
@@ -15,6 +18,7 @@ from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.reviews.corrections import TIME_TO_CORRECT
 
+OPTIONAL_RETURN = timedelta(days=92)  # for which returned work is listed that need never be entered again
 # An approved proposal never counts as confirmed, but names who approved it.
 ANSWERED = Q(confirmed=True) | ~Q(confirmed_by_name="") | Q(returned_at__isnull=False)
 
@@ -81,6 +85,16 @@ def _is_open_to_return(state: EntryState, taken: StepTaken, sides: Sides) -> boo
         return sides.is_above(receiver_id, taken.confirmed_for_id or Reviewers([state], state.on).find(state, step))
     has_acted = any(sides.find(steps[code]) == receiver_id for code in state.taken if code in steps)
     return not (has_acted and sides.is_above(sides.find(step), receiver_id))
+
+
+def list_lately_returned(state: EntryState) -> list[StepDefinition]:
+    """List the possible steps that were sent back not long ago, whether or not somebody owes them."""
+    steps = []
+    for step in state.next_steps if state.returned else ():
+        taken = find_returned(state, step.code)
+        if taken and taken.returned_at and taken.returned_at >= end_of_day(state.on - OPTIONAL_RETURN):
+            steps.append(step)
+    return steps
 
 
 def find_returned_rows(entry: Entry) -> QuerySet[LogRow]:

@@ -21,11 +21,13 @@ from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken, Turn, TurnKind
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps import outcomes
 from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.confirmations import is_written_by_roster
 from taizhang.domain.registers.steps.owners import Owner, Owners, find_reviewers
 from taizhang.domain.registers.steps.phrases import mentions, rewrite, split_actor
+from taizhang.domain.registers.steps.returns import list_lately_returned
 
 
 class Standing(StrEnum):
@@ -147,9 +149,11 @@ def name_result(step: StepDefinition, *, has_outcome: bool = False) -> str:
 
 
 def is_stop(definition: RegisterDefinition, step: StepDefinition) -> bool:
-    """Check whether a step ends an entry without success."""
-    follows_return = any(other.if_returned == step.code for other in definition.steps.values())
-    return step.closes and (follows_return or mentions("failure", step.label.zh))
+    """Check whether a step ends an entry without success: it breaks the order off, refuses, or says so itself."""
+    if not step.closes:
+        return False
+    refusals = find_procedure(definition).map_refusals(definition)
+    return bool(step.between) or step.code in refusals or mentions("failure", step.label.zh)
 
 
 def _describe(
@@ -163,7 +167,7 @@ def _describe(
         return Sentence(_add_outcome(ended, ground) if has_ground else ended, Standing.STOPPED)
     if state.waiting and reviewer:
         return describe_review(state, steps[state.waiting.step], reviewer)
-    for step in state.next_steps:
+    for step in (*owners.list_expected_steps(state), *list_lately_returned(state)) if state.returned else ():
         if find_returned(state, step.code):
             return describe_returned(state, step, _find_sender(state, step, owners))
     if log := state.definition.logs.get(returned_log):

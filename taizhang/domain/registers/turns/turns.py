@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -26,12 +26,11 @@ from taizhang.domain.registers.procedure import group_by_procedure
 from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.owners import PREPARATION, Owner, Owners
 from taizhang.domain.registers.steps.refusals import find_open_refusal, find_reserved_request
-from taizhang.domain.registers.steps.returns import find_returned_rows
+from taizhang.domain.registers.steps.returns import OPTIONAL_RETURN, find_returned_rows, list_lately_returned
 from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.periods import Period
 
-OPTIONAL_RETURN = timedelta(days=92)  # for which returned work is listed that need never be entered again
 PROPOSALS: dict[str, TurnKind] = {
     Proposal.CORRECTION: TurnKind.CONFIRM_CHANGE,
     Proposal.REVOCATION: TurnKind.CONFIRM_UNDOING,
@@ -105,7 +104,7 @@ def calculate_turns(states: Sequence[EntryState], on: date) -> list[Turn]:
 def _list_owed(matter: _Matter) -> list[Turn]:
     """List the steps and rows that are owed. A light adds its sentence to one of them, or asks for another."""
     state = matter.state
-    steps = (*matter.owners.list_expected_steps(state), *_list_lately_returned(state))
+    steps = (*matter.owners.list_expected_steps(state), *list_lately_returned(state))
     turns = {step.code: _ask_for_step(matter, step) for step in steps}
     turns |= {log.code: turn for log in state.definition.logs.values() if (turn := _ask_for_report(matter, log))}
     for alert in reversed(list_alerts(state)):
@@ -134,13 +133,6 @@ def _ask_about_refusal(matter: _Matter, refusal: StepTaken) -> Turn:
     details = {"subject_id": refusal.pk, "remark_zh": refusal.note}
     author_id = None if request else state.entry.added_by_person_id
     return matter.address(owner, TurnKind.RETURNED_STEP, refusal.step, author_id=author_id, **details)
-
-
-def _list_lately_returned(state: EntryState) -> Iterator[StepDefinition]:
-    for step in state.next_steps if state.returned else ():
-        taken = find_returned(state, step.code)
-        if taken and taken.returned_at and taken.returned_at >= end_of_day(state.on - OPTIONAL_RETURN):
-            yield step
 
 
 def _ask_for_step(matter: _Matter, step: StepDefinition) -> Turn:
