@@ -10,6 +10,7 @@ from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import WELLS, entries, offer, take_in, workbook
+from tests.support.factories.duties import duty
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import register, step_taken
 
@@ -68,6 +69,15 @@ def test_an_import_with_steps_months_and_missing_rows_can_be_undone_until_a_step
     step_taken(Entry.objects.get(name="东井"), "tested")
     with pytest.raises(Refused, match="later entries build on it"):
         undo_import(run=first, by=SEED)
+
+
+def test_undoing_an_import_reopens_the_duty_that_its_rows_had_met(cast):
+    register(text=WELLS.replace("register: wells", "register: trainings").replace("water", "sessions"))
+    met = Fulfilment.objects.filter(duty=duty(cast.street.placements.get(), "L12"))
+    run = take_in(workbook(HEADS, *MAY), cast.street, "trainings")
+    assert met.exists()
+    undo_import(run=run, by=SEED)
+    assert not met.exists()
 
 
 def test_rows_below_one_merged_name_are_one_matter(cast):
