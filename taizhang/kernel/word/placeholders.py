@@ -33,10 +33,13 @@ def list_placeholders(content: bytes) -> list[str]:
     return read_within_limits(_read_placeholders, content)
 
 
-def fill_copies(content: bytes, copies: Sequence[Mapping[str, str]]) -> list[bytes]:
-    """Fill a file once for each set of values, in one process with limited memory and time."""
+def fill_copies(
+    content: bytes, copies: Sequence[Mapping[str, str]], notes: Sequence[Sequence[str]] = ()
+) -> list[bytes]:
+    """Fill a file once for each set of values and its notes, in one process with limited memory and time."""
+    seconds = LEAST_SECONDS + len(copies) // COPIES_PER_SECOND
     try:
-        return call_isolated(_fill_copies, content, copies, seconds=LEAST_SECONDS + len(copies) // COPIES_PER_SECOND)
+        return call_isolated(_fill_copies, content, copies, notes or [()] * len(copies), seconds=seconds)
     except ReaderExhausted as error:
         raise Refused(
             N_("Filling this Word form takes too much time or memory."),
@@ -45,20 +48,36 @@ def fill_copies(content: bytes, copies: Sequence[Mapping[str, str]]) -> list[byt
         ) from error
 
 
-def fill_placeholders(content: bytes, values: Mapping[str, str]) -> bytes:
-    """Fill a file that `list_placeholders` has accepted. A value has the format of its placeholder's first brace."""
+def fill_placeholders(content: bytes, values: Mapping[str, str], notes: Sequence[str] = ()) -> bytes:
+    """Fill a file that `list_placeholders` has accepted, and add a paragraph at its end for each note.
+
+    A value has the format of its placeholder's first brace.
+    """
     parts = read_parts(content)
     for name, root in _parse_text_parts(parts).items():
         paragraphs = [texts for texts in _group_texts(root) if PLACEHOLDER.search(_join(texts))]
         for texts in paragraphs:
             _fill_paragraph(texts, values)
-        if paragraphs:
+        body = root.find(f"{W}body") if notes else None
+        if body is not None:
+            _append_paragraphs(body, notes)
+        if paragraphs or body is not None:
             parts[name] = etree.tostring(root, xml_declaration=True, encoding="UTF-8", standalone=True)
     return pack_archive(parts.items())
 
 
-def _fill_copies(content: bytes, copies: Sequence[Mapping[str, str]]) -> list[bytes]:
-    return [fill_placeholders(content, values) for values in copies]
+def _fill_copies(content: bytes, copies: Sequence[Mapping[str, str]], notes: Sequence[Sequence[str]]) -> list[bytes]:
+    return [fill_placeholders(content, values, texts) for values, texts in zip(copies, notes, strict=True)]
+
+
+def _append_paragraphs(body: Element, texts: Sequence[str]) -> None:
+    """Add paragraphs to a document, before the settings of its last section."""
+    section = body.find(f"{W}sectPr")
+    for text in texts:
+        paragraph = etree.SubElement(body, f"{W}p")
+        write_text(etree.SubElement(etree.SubElement(paragraph, f"{W}r"), f"{W}t"), text)
+        if section is not None:
+            section.addprevious(paragraph)
 
 
 def require_closed(text: str) -> None:

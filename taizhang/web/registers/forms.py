@@ -224,7 +224,7 @@ class LogForm(ValuesForm):
 
     def is_wanted(self, name: str) -> bool:
         """Return whether a single row needs a field; rows that are pasted bring their own."""
-        return name == "on" or self.definition.fields[name].required
+        return name == "on" or (name in self.definition.fields and self.definition.fields[name].required)
 
 
 class FileForm(forms.Form):

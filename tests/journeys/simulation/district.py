@@ -14,7 +14,7 @@ from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.periods import Period
-from tests.journeys.simulation.model import ONE_DAY, Branch, Member
+from tests.journeys.simulation.model import ONE_DAY, Branch, Matter, Member
 from tests.journeys.simulation.users import User
 
 Row = TypeVar("Row")
@@ -70,6 +70,7 @@ class District:
     admitted_on_roster: set[UUID] = field(default_factory=set)  # before their cases said so
     unadmitted: dict[UUID, Member] = field(default_factory=dict)  # their admissions were undone
     imported_departures: dict[UUID, UUID] = field(default_factory=dict)  # the member of each import
+    matters: dict[UUID, Matter] = field(default_factory=dict)  # on which villages vote
 
     @property
     def today(self) -> date:

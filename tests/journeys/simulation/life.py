@@ -24,6 +24,7 @@ from taizhang.kernel.system import isolation
 from tests.journeys.simulation.checks import (
     balances,
     confirmations,
+    decisions,
     indicators,
     locks,
     outcomes,
@@ -49,6 +50,7 @@ AFTER_EACH_EVENT = (
     procedures.check_transfers,
     procedures.check_admissions,
     confirmations.check_transfer_duties,
+    decisions.check_decided_values,
 )
 AFTER_EACH_MONTH = (balances.check_money, balances.check_return, waiting.check_notices)
 # These checks request pages or count day by day. They take turns, so that most of the time goes to events.

@@ -162,3 +162,18 @@ def calculate_dues(income: int) -> Decimal:
 def list_days(first: date, last: date) -> Iterator[date]:
     """Yield the days from one to another."""
     return (first + timedelta(days=number) for number in range((last - first).days + 1))
+
+
+@dataclass
+class Matter:
+    """A matter of a village, with the amount on which its representatives voted and the corrections since then."""
+
+    pk: UUID
+    amount: int
+    voted: int | None = None
+    corrections: list[tuple[int, int, str]] = field(default_factory=list)  # from, to, and why
+    is_published: bool = False
+
+    @property
+    def path(self) -> str:
+        return f"registers/entries/{self.pk}"

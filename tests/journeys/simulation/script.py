@@ -15,6 +15,7 @@ MONTHLY = ("record_gathering", "collect_dues", "approve_records")  # No seed swi
 FREQUENCIES = (0, 0, 0.3, 0.3, 0.5, 0.5, 2)  # A seed multiplies the usual frequency of each kind by one of these.
 OF_PROCEDURES = (".admissions", ".transfers")  # modules of events
 OF_OUTCOMES = (".outcomes",)
+OF_MATTERS = (".matters",)
 OFFICE_HOURS = range(8 * 60, 21 * 60)  # minutes of the day
 
 
@@ -36,8 +37,8 @@ class Script:
 
 
 def list_toured_events() -> list[str]:
-    """List the kinds of the tour. Those of procedures and outcomes need each other, so their own tests order them."""
-    return [name for name, event in load_events().items() if not event.is_of(OF_PROCEDURES + OF_OUTCOMES)]
+    """List the kinds of the tour. The others need each other, so their own tests order them."""
+    return [name for name, event in load_events().items() if not event.is_of(OF_PROCEDURES + OF_OUTCOMES + OF_MATTERS)]
 
 
 def draw_script(seed: int, months: int) -> Script:

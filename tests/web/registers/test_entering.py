@@ -134,7 +134,7 @@ def test_the_cells_of_the_district_and_of_a_confirmed_step_are_locked_for_the_st
     # The district's own change waits for a second person.
     sent = dict(html.fromstring(officer.get(address).text).xpath("//main//form[@method='post']")[0].form_values())
     assert "new-0-audited" in sent
-    officer.post(address, sent | change)
+    officer.post(address, sent | change | {"correction-reason": "审计核增"})
     assert centre.steps_taken.proposals().get().proposed_values == {"audited": "2000000"}
     centre.refresh_from_db()
     assert centre.values["audited"] == "1200000"

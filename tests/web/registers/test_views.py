@@ -94,7 +94,8 @@ def test_saved_values_name_their_entry_and_warn_when_they_turn_its_light_red(tow
     address = at("changing", flat.pk)
 
     def save(**values: str) -> list[tuple[str, str]]:
-        answer = officer.post(address, read_inputs(said(officer.get(address))) | values)
+        inputs = read_inputs(said(officer.get(address))) | {"correction-reason": "录入有误"}
+        answer = officer.post(address, inputs | values)
         return [(message.level_tag, message.message) for message in get_messages(answer.wsgi_request)]
 
     warning = "101：已保存。现已亮红灯：租期截止日早于入住日期，请核对并更正。"

@@ -72,7 +72,8 @@ def test_the_record_has_the_days_and_votes_of_all_six_steps(town):
         take("reported", 15, result="已装60盏。")
     take("reported", 16, result="已装60盏。")
     browser = browser_of(town.secretary)
-    assert "2018年5月8日至2018年5月15日" in download(browser, matter, "paper-resolution")
+    notice = download(browser, matter, "paper-resolution")
+    assert "2018年5月8日至2018年5月9日" in notice and "截止日期由2018年5月9日改为2018年5月15日" in notice
     record = download(browser, matter, "paper-record")
     assert all(words in record for words in ("赞成8票", "赞成13票", "已装60盏。", "村务监督委员会主任")), record
     file = browser.get(reverse("registers:document", args=[matter.pk]), {"download": "paper-record"})

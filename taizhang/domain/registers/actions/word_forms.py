@@ -142,12 +142,13 @@ def _write_each(plan: FormPlan, whole: Mapping[EntryNumber | PersonNumber, str])
         }
         for values in plan.values.values()
     ]
+    corrections = [plan.corrections[entry.pk] for entry in plan.values]
     if isinstance(plan.form, WordForm):
-        contents = fill_copies(plan.form.content, copies)
+        contents = fill_copies(plan.form.content, copies, corrections)
     else:
         opened = {number.stored: text for number, text in whole.items() if isinstance(number, EntryNumber)}
         with override(settings.LANGUAGE_CODE):
-            pairs = zip(plan.built.values(), copies, strict=True)
-            contents = [typeset(document.build(texts, opened), "docx") for document, texts in pairs]
+            parts = zip(plan.built.values(), copies, corrections, strict=True)
+            contents = [typeset(document.build(texts, opened, notes), "docx") for document, texts, notes in parts]
     for entry, content in zip(plan.values, contents, strict=True):
         yield file_name(f"{entry.number} {mask_numbers(entry.name)} {plan.form.name}.docx"), content

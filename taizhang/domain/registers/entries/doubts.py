@@ -14,7 +14,10 @@ from taizhang.kernel.errors import N_
 
 
 def find_finished_doubts(entry: Entry, before: Mapping[str, Any]) -> Iterator[Doubt]:
-    """Doubt each stored value that was replaced or emptied after a closing step. Filling a gap is not doubted."""
+    """Doubt each stored value that was replaced or emptied after a closing step. Filling a gap is not doubted.
+
+    A change that comes with its reason is not asked about.
+    """
     definition = entry.register.definition
     step = definition.steps.get(entry.step)
     if step is None or not step.closes:

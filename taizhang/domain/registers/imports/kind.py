@@ -1,6 +1,6 @@
 """Write what a workbook changes in a register; this is the kind of import `register`."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache
 from uuid import UUID
 
@@ -18,6 +18,8 @@ from taizhang.domain.registers.actions.steps.takeover import (
     take_over_progress,
 )
 from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.decisions.history import load_decisions
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.changes.continuation import FINISH, GONE, REMOVE, find_last_step
 from taizhang.domain.registers.imports.changes.progress import list_log_inputs
@@ -30,6 +32,7 @@ from taizhang.domain.registers.imports.rows import NEW, STEP, EntryRow
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
 from taizhang.domain.registers.values.refusals import EntriesRefused
+from taizhang.domain.registers.values.written_texts import is_given, is_same
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 
@@ -98,6 +101,7 @@ def _write(plan: EntryPlan, register: Register, changes: Mapping[UUID, EntryChan
         progress |= {entry.pk: EntryProgress({last.code: by.on}) for entry in plan.gone}
     if histories:
         insert_histories(register=register, entries=histories, by=by)
+    _note_corrections(plan, [change for change in changes.values() if change.values], by)
     proposals = change_entries(changes=values, by=by)
     take_over_progress(changes=progress, by=by)
     if answer == REMOVE:
@@ -117,6 +121,19 @@ def _build_input(plan: EntryPlan, key: UUID, change: EntryChange) -> EntryInput:
 def _list_undated_steps(definition: RegisterDefinition, change: EntryChange) -> frozenset[str]:
     undated = change.typed.undated
     return frozenset(undated).union(step.code for step in list_implied_steps(definition, {*change.steps, *undated}))
+
+
+def _note_corrections(plan: EntryPlan, changes: Sequence[EntryChange], by: Actor) -> None:
+    """Say in how many entries the file changes a value that a step has decided."""
+    values = {change.entry: change.values for change in changes if change.entry and change.entry.step}
+    loaded = load_decisions(load_states(list(values), by.on)) if values else {}
+    count = sum(
+        any(is_given(given, code) and not is_same(entry.values, given, code) for code in loaded[entry.pk].kept_fields)
+        for entry, given in values.items()
+    )
+    if count:
+        text = gettext("Entries in which a decided value changes, shown as a correction without a reason: %(count)s.")
+        plan.reading.notes.append(text % {"count": count})
 
 
 def _note_proposals(plan: EntryPlan, count: int) -> None:

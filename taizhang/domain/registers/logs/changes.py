@@ -30,6 +30,7 @@ class LogInput:
 
     on: date
     values: Mapping[str, Any]
+    reason: str = ""  # if it corrects what a step has decided
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,6 @@
 """Build the documents that need no template: the printout of an entry, and the papers that its register supplies."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -55,7 +55,7 @@ class Printout:
         """List the protected numbers in its tables."""
         return _list_numbers(self.state, self.reader, list(self.state.definition.logs), with_fields=True)
 
-    def build(self, texts: Mapping[str, str], whole: Mapping[str, str]) -> Document:
+    def build(self, texts: Mapping[str, str], whole: Mapping[str, str], corrections: Sequence[str]) -> Document:
         """Build the document."""
         state = self.state
         printer = EntryPrinter(state, self.reader, whole)
@@ -63,6 +63,7 @@ class Printout:
         sections += [(log.label.zh, build_log_tables(printer, log)) for log in state.definition.logs.values()]
         sections.append((gettext("Signatures and seal"), build_tables(printer, EntryTable.SIGNATURES)))
         blocks: list[Block] = [Paragraph((warning,)) for warning in _list_warnings(state, self.reader)]
+        blocks += _build_corrections(corrections)
         for heading, tables in sections:
             blocks += [Paragraph((heading,), level=1), *tables] if tables else []
         return Document(
@@ -94,13 +95,14 @@ class Paper:
         with_fields = any(part.kind is PartKind.TABLE and part.content == EntryTable.FIELDS for part in parts)
         return _list_numbers(self.state, self.reader, logs, with_fields=with_fields)
 
-    def build(self, texts: Mapping[str, str], whole: Mapping[str, str]) -> Document:
+    def build(self, texts: Mapping[str, str], whole: Mapping[str, str], corrections: Sequence[str]) -> Document:
         """Build the document from the texts of its values."""
         paper = self.definition
         named = {name: texts[label] for name, label in self._label_placeholders().items()}
         printer = EntryPrinter(self.state, self.reader, whole)
         title = _fill(paper.heading, named)
         blocks = [block for part in self._list_parts() for block in _build_part(part, named, printer)]
+        blocks += _build_corrections(corrections)
         warnings = list(_list_warnings(self.state, self.reader, paper))
         if is_draft(paper, self.state):
             title = gettext("{title} (draft)").format(title=title)
@@ -216,6 +218,10 @@ def _list_warnings(state: EntryState, reader: ValueReader, paper: PaperDefinitio
         meeting = reader.details.meetings.get(taken.pk)
         if meeting and meeting.change and taken.step in used:
             yield f"{steps[taken.step].label.zh}{gettext(': ')}{meeting.change.sentence}"
+
+
+def _build_corrections(sentences: Sequence[str]) -> list[Block]:
+    return [Paragraph((NOT_XML.sub("", sentence),)) for sentence in sentences]
 
 
 def _leave_day_blank() -> Value:

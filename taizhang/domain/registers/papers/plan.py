@@ -14,6 +14,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.papers.catalogue import MEGABYTE, BuiltForm, WordForm, is_for_entry, is_supplied
+from taizhang.domain.registers.papers.decided import recall_decided
 from taizhang.domain.registers.papers.papers import Paper, Printout, list_papers
 from taizhang.domain.registers.papers.reader import ValueReader
 from taizhang.domain.registers.papers.rules import find_paper_rules
@@ -57,6 +58,7 @@ class FormPlan:
     numbers: list[EntryNumber | PersonNumber]
     may_reveal: bool
     built: Mapping[Entry, Paper | Printout]  # of a form without a file
+    corrections: Mapping[UUID, Sequence[str]]  # the sentences that each entry's document must show
     reveal_reason: str = ""  # for whole numbers, if the user issues this document and may see them
 
     def list_remarks(self) -> list[Remark]:
@@ -81,6 +83,7 @@ def plan_documents(
     on = states[0].on
     if isinstance(form, WordForm):
         states = [state for state in states if is_for_entry(form, state)]
+    states, corrections = recall_decided(form, states)
     reader = ValueReader(states, account, on, today)
     built: Mapping[Entry, Paper | Printout] = {}
     if isinstance(form, BuiltForm):
@@ -100,7 +103,7 @@ def plan_documents(
     numbers += [number for document in built.values() for number in document.list_numbers()]
     may_reveal = all(map(reader.may_reveal, numbers))
     reason = _find_reveal_reason(form, states, reader) if may_reveal else ""
-    return FormPlan(form, values, list(dict.fromkeys(numbers)), may_reveal, built, reason)
+    return FormPlan(form, values, list(dict.fromkeys(numbers)), may_reveal, built, corrections, reason)
 
 
 def count_most_entries(form: WordForm | BuiltForm) -> int:

@@ -18,6 +18,7 @@ from taizhang.domain.orgs.names import REVIEWING, reviewers_of
 from taizhang.domain.registers.actions.entries.entries import EntryInput
 from taizhang.domain.registers.actions.steps.submissions import Start, StepInput
 from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.decisions.history import load_decisions
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
@@ -34,6 +35,7 @@ from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
+from taizhang.web.registers.entries.corrections import REASON, ask_for_reason, build_reason_field, list_unexplained
 from taizhang.web.registers.entries.editing import find_sealed, write_initial
 from taizhang.web.registers.entries.locks import lock_fields, lock_new_fields, select_completable
 from taizhang.web.registers.entries.proposed_keeper import propose_keeper
@@ -249,6 +251,16 @@ class ChangeForm(ValuesForm):
             plan = write_value(fields[code], entry.values[code])
             words = {"year": state.on.year, "earlier": state.outdated_plans[code], "plan": plan}
             self.fields[code].help_text = sentence.format(**words)
+        self._request = request
+        self._decided = load_decisions([state])[entry.pk].kept_fields.intersection(self.codes)
+        if self._decided:
+            self.fields[REASON] = build_reason_field()
+
+    def clean(self) -> None:
+        """Ask why a decided value is changed."""
+        super().clean()
+        if not self.errors and (codes := list_unexplained(self._request, self, self._decided)):
+            self.add_error(REASON, ask_for_reason(self, codes))
 
 
 def _find_fields_ahead(request: PageRequest, state: EntryState) -> set[str]:

@@ -17,6 +17,7 @@ from taizhang.domain.registers.actions.entries.entries import (
 )
 from taizhang.domain.registers.actions.steps.submissions import begin_entry
 from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.decisions.history import load_decisions
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.steps.progress import list_returns
 from taizhang.domain.registers.steps.refusals import find_refusal
@@ -31,6 +32,7 @@ from taizhang.web.registers.entries.answers import (
     offer_review,
     offer_row_review,
 )
+from taizhang.web.registers.entries.corrections import REASON, list_corrections, offer_row_reason, read_reason
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.editing import hold_entries
 from taizhang.web.registers.entries.focus import choose_focus, is_long
@@ -87,7 +89,10 @@ def render_entry(
     stages = list_stages(state)
     asked_stage = next((stage for stage in stages if stage.code and stage.code == request.GET.get("stage")), None)
     present = [line for stage in stages for line in stage.lines if line.is_present]
+    decisions = load_decisions([state])[entry.pk]
     logs = list_logs(request, state, log_forms or {}, steps.rights)
+    for form in (card.form for card in logs if card.form and not card.form.is_bound):
+        offer_row_reason(form, decisions)
     context = {
         "entry": entry,
         "state": state,
@@ -97,6 +102,7 @@ def render_entry(
         "values": steps.mark_facts(list_reached_facts(state, show)),
         "includes": find_pages(state.definition).includes,
         "alerts": list_alerts(state),
+        "corrections": list_corrections(decisions),
         "returns": list_returns(state),
         "refusal": find_refusal(state),
         "acknowledgement": offer_acknowledgement(steps),
@@ -168,11 +174,11 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
     pages = find_pages(definition)
     state = conceal_decisions(request, load_states([entry], request.today))[0]
     form = pages.change_form_class(request, state)
-    merge_form(request, form, entry, sealed=form.sealed)
+    merge_form(request, form, entry, skip=[REASON], sealed=form.sealed)
     if request.method == "POST" and form.is_valid():
         saving = Saving(request, entry)
         try:
-            change_entry(entry=entry, values=form.changes, by=request.by)
+            change_entry(entry=entry, values=form.changes, because=read_reason(request), by=request.by)
         except ValuesRefused as refused:
             form.refuse(refused)
         except Refused as refused:

@@ -1,6 +1,6 @@
 """Correct and add many entries in one table, as in a spreadsheet."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from unicodedata import east_asian_width
 
@@ -22,6 +22,14 @@ from taizhang.domain.registers.values.units import is_added
 from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import Refused
+from taizhang.web.registers.entries.corrections import (
+    REASON,
+    ReasonForm,
+    ask_for_reason,
+    find_decided_fields,
+    list_unexplained,
+    read_reason,
+)
 from taizhang.web.registers.entries.editing import find_sealed, hold_entries, write_initial
 from taizhang.web.registers.entries.locks import load_protected, lock_fields, lock_new_fields
 from taizhang.web.registers.entries.proposed_keeper import propose_keeper
@@ -52,6 +60,7 @@ class Row:
 
     form: GridForm
     entry: Entry | None = None
+    decided: Collection[str] = ()  # the fields whose change is a correction
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +92,7 @@ def grid(request: PageRequest, code: str) -> HttpResponse:
         "definition": register.definition,
         "rows": rows,
         "lost": lost,
+        "reason": ReasonForm(request.POST or None)[REASON] if any(row.decided for row in rows) else None,
         "columns": _list_columns(register.definition, rows),
         "most": _count_rows(register.definition)[1],
         **page_links(request.GET, part),
@@ -145,11 +155,14 @@ def _build_rows(request: PageRequest, register: Register, keepers: Keepers, entr
     states = load_protected(request, entries)
     locks = lock_fields(request, states)
     shown = {state.entry.pk: state.entry.values for state in states}
+    decided = find_decided_fields(request, entries)
     for entry in entries:
         values = shown.get(entry.pk, entry.values)
         initial = write_initial(definition.typed_fields, values, names, cells=True)
         options = {"prefix": str(entry.pk), "initial": initial, "locked": locks.get(entry.pk, {})}
-        rows.append(Row(GridForm(definition, data, (), misfits=list_misfits(values), **options), entry))
+        rows.append(
+            Row(GridForm(definition, data, (), misfits=list_misfits(values), **options), entry, decided[entry.pk])
+        )
         merge_form(request, rows[-1].form, entry, sealed=find_sealed(definition.typed_fields, values))
     numbers = range(min(max(blank, 1), MOST_ADDED))
     locked = lock_new_fields(request, definition, keepers)
@@ -171,6 +184,11 @@ def _save(register: Register, rows: Sequence[Row], request: PageRequest) -> int 
     changed = [row for row in rows if row.form.has_changed()]
     if not all(row.form.is_valid() for row in changed):
         return None
+    for row in changed:
+        for code in list_unexplained(request, row.form, row.decided):
+            row.form.add_error(code, ask_for_reason(row.form, [code]))
+    if any(row.form.errors for row in changed):
+        return None
     with transaction.atomic(), collect_deferred():
         for row in changed:
             try:
@@ -190,4 +208,4 @@ def _save_row(register: Register, row: Row, request: PageRequest) -> None:
         organization = Organization.objects.get(code=row.form.cleaned_data["organization"])
         add_entry(register=register, entry=EntryInput(organization, row.form.values), by=request.by)
         return
-    change_entry(entry=row.entry, values=row.form.changes, by=request.by)
+    change_entry(entry=row.entry, values=row.form.changes, because=read_reason(request), by=request.by)

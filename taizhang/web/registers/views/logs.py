@@ -12,7 +12,9 @@ from taizhang.core.language import in_words, join_sentences
 from taizhang.domain.registers.actions.logs.reviews import return_log_row, withdraw_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_row, remove_log_row, require_log
 from taizhang.domain.registers.actions.steps.row_steps import add_rows_with_steps, confirm_row_with_steps
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.catalogue.sealing import is_sealed, label_openly
+from taizhang.domain.registers.decisions.history import load_decisions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.imports.pasted_rows import read_log_day, read_pasted_rows
@@ -22,6 +24,7 @@ from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.registers.entries.corrections import explain_rows, offer_row_reason
 from taizhang.web.registers.entries.editing import find_sealed
 from taizhang.web.registers.entries.saving import Saving, describe_outcome
 from taizhang.web.registers.forms import LogForm, ValuesForm
@@ -49,10 +52,11 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
     definition = entry.register.definition.logs[log]
     locks = _find_locks(request, entry, definition)
     form = LogForm(definition, request.POST, prefix=log, locked=locks, organization=entry.organization_id)
+    decided_until = offer_row_reason(form, load_decisions(load_states([entry], request.today))[entry.pk])
     if form.is_valid():
         saving = Saving(request, entry)
         try:
-            rows = _read_rows(form, definition, request.today)
+            rows = explain_rows(form, _read_rows(form, definition, request.today), decided_until)
             steps = read_ticked_steps(request)
             made, taken = add_rows_with_steps(entry=entry, log=log, rows=rows, steps=steps, by=request.by)
         except ValuesRefused as refused:

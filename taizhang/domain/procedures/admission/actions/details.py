@@ -11,6 +11,7 @@ from django.db.models import F
 
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import collect_doubts
+from taizhang.core.language import in_site_language
 from taizhang.core.statements import bind_keys
 from taizhang.domain.orgs.actions.admissions import ADMIT
 from taizhang.domain.orgs.actions.amendments import Amendments, store_applicants
@@ -26,7 +27,7 @@ from taizhang.domain.registers.catalogue.versions import attach_versions
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.signals import entries_corrected
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import N_, Refused
 
 # The columns in which a change of a detail shows. An address is never copied into an entry.
 COLUMNS = {name: name for name in TYPES if name != "address"} | {NUMBER: "id_index", "phone": "phone_index"}
@@ -158,5 +159,6 @@ def _correct_entries(changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> No
     """Record the changes as corrections, also of confirmed values: the roster decides who somebody is."""
     if changes:
         rows = Entry.objects.select_for_update(no_key=True).filter(pk__in=bind_keys(changes.keys())).order_by("pk")
-        corrections = record_corrections(list(rows.prefetch_related("register")), changes, by, by, "")
+        because = in_site_language(N_("The details of the person were changed"))
+        corrections = record_corrections(list(rows.prefetch_related("register")), changes, by, by, because)
         entries_corrected.send(sender=Entry, corrections=corrections, by=by)

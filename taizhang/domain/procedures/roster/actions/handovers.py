@@ -133,7 +133,8 @@ def replace_people(*, entry: Entry, code: str, people: Any, by: Actor) -> None:
         entry.successors = {**(entry.successors or {}), code: successors}
         entry.save(update_fields=["successors"])
     else:
-        apply_corrections([entry], {entry.pk: {code: value}}, by)
+        because = in_site_language(N_("A successor was named"))
+        apply_corrections([entry], {entry.pk: {code: value}}, by, because=because)
     note(Note("registers.replace-people", entry, by, details={"fields": [code]}))
 
 

@@ -21,7 +21,7 @@ def add_log_rows(*, entry: Entry, log: str, rows: Sequence[LogInput], by: Actor)
     """Add rows to a log; where it has one row a period, a new row replaces the one before."""
     locked = lock_entry(entry)
     require_log(locked, log)
-    return _write_for_entry([RowChange(locked, log, given) for given in rows], by)
+    return _write_for_entry([RowChange(locked, log, given, reason=given.reason) for given in rows], by)
 
 
 @action

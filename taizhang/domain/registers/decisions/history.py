@@ -1,0 +1,242 @@
+"""Find what the steps of entries have decided, and which later changes are corrections of that."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from copy import copy
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from operator import attrgetter
+from uuid import UUID
+
+from taizhang.core.days import end_of_day
+from taizhang.core.statements import bind_keys
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.decisions.changes import (
+    Change,
+    FieldChange,
+    LogChange,
+    Moment,
+    load_field_changes,
+    load_log_changes,
+)
+from taizhang.domain.registers.decisions.scope import is_deciding, list_kept, list_kept_empty
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import LogRow, Register, StepTaken
+from taizhang.domain.registers.values.written_texts import drop_cells, find_content, select_cell
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    """A step with the fields and logs that it keeps. It decides when it is recorded, whichever day it bears.
+
+    `released` says from when a later step has asked for a field again. A vote releases none.
+    """
+
+    step: StepDefinition
+    taken: StepTaken
+    moment: Moment
+    kept: frozenset[str]
+    released: Mapping[str, datetime]
+
+    def precedes(self, change: Change) -> bool:
+        """Check whether a change came later. An import stores its log rows after its steps, but they belong to them."""
+        is_imported_together = isinstance(change, LogChange) and change.moment.at == self.taken.at and not change.reason
+        return change.moment > self.moment and not is_imported_together
+
+    def is_corrected_by(self, change: Change) -> bool:
+        """Check whether a change corrects it. A row about a later day is progress, and so is completing an old book."""
+        if change.code not in self.kept or not self.precedes(change):
+            return False
+        if isinstance(change, FieldChange):
+            return change.code not in self.released or change.moment.at < self.released[change.code]
+        is_concerned = min(row.on for row in (change.before, change.after) if row) <= self.taken.on
+        was_there = Moment(change.first.at, change.first.pk) < self.moment or change.first.at == self.taken.at
+        return was_there or (is_concerned and not self.taken.before_start)
+
+
+@dataclass(frozen=True, slots=True)
+class Decisions:
+    """The decisions of one entry and its changes, each in their order."""
+
+    state: EntryState
+    decisions: Sequence[Decision] = ()
+    changes: Sequence[Change] = ()
+
+    @property
+    def kept_fields(self) -> set[str]:
+        """The fields whose change would now be a correction."""
+        kept = {code for decision in self.decisions for code in decision.kept - decision.released.keys()}
+        return kept & self.state.definition.typed_fields.keys()
+
+    def find_last_day(self, log: str) -> date | None:
+        """Find the last day for which a further row of a log would be a correction."""
+        keeping = (decision.taken for decision in self.decisions if log in decision.kept)
+        return max((taken.on for taken in keeping if not taken.before_start), default=None)
+
+    def list_corrections(self, step: str = "") -> list[Change]:
+        """List the corrections of the entry, or those that the papers of a step must show."""
+        return [
+            change
+            for change in self.changes
+            if any(decision.is_corrected_by(change) for decision in self._list_concerned(change.code, step))
+        ]
+
+    def recall(self, step: str = "") -> EntryState:
+        """Return the state that the papers of a step print, or without a step that of the other documents."""
+        entry = copy(self.state.entry)
+        logs = dict(self.state.logs)
+        for code in {change.code for change in self.changes}:
+            decision = self._find_printed(code, step)
+            later = [
+                change for change in self.changes if change.code == code and decision and decision.precedes(change)
+            ]
+            if not (decision and later):
+                continue
+            if isinstance(later[0], FieldChange):
+                entry.values = drop_cells(entry.values, [code]) | select_cell(later[0].before, code)
+            else:
+                undone = [change for change in later if decision.step.code == step or decision.is_corrected_by(change)]
+                logs[code] = _undo_changes(logs.get(code, ()), undone)
+        return replace(self.state, entry=entry, logs=logs)
+
+    def _list_concerned(self, code: str, step: str) -> list[Decision]:
+        """List the decisions about a field or log on which a paper rests: the last vote up to its step, and that."""
+        decisions = [decision for decision in self.decisions if code in decision.kept]
+        if not step:
+            return decisions
+        own = next((decision for decision in self.decisions if decision.step.code == step), None)
+        if self.state.definition.steps[step].meeting:
+            return [own] if own in decisions and own else []
+        earlier = [decision for decision in decisions if own is None or decision.moment <= own.moment]
+        votes = [decision for decision in earlier if decision.step.meeting]
+        return [*votes[-1:], *(decision for decision in earlier if decision is own)]
+
+    def _find_printed(self, code: str, step: str) -> Decision | None:
+        """Find the decision whose value is printed. Only another vote, or an office's approval, overrules a vote."""
+        decisions = self._list_concerned(code, step)
+        if step and self.state.definition.steps[step].review:
+            return next((decision for decision in decisions if decision.step.code == step), None)
+        standing = [decision for decision in decisions if step or code not in decision.released]
+        votes = [decision for decision in standing if decision.step.meeting]
+        return next(reversed(votes or standing), None)
+
+
+def load_decisions(states: Sequence[EntryState]) -> dict[UUID, Decisions]:
+    """Load the decisions of entries as of the days of their states. Entries without any cost no query."""
+    deciding = [state for state in states if _list_deciding_steps(state)]
+    loaded = {state.entry.pk: Decisions(state) for state in states}
+    if not deciding:
+        return loaded
+    field_changes = load_field_changes([state.entry for state in deciding])
+    originals = _find_originals(deciding)
+    versions = _load_versions(deciding)
+    decisions = {
+        state.entry.pk: _build_decisions(state, field_changes[state.entry.pk], originals, versions)
+        for state in deciding
+    }
+    log_changes = load_log_changes(
+        [
+            state.entry.pk
+            for state in deciding
+            if any(decision.kept & state.definition.logs.keys() for decision in decisions[state.entry.pk])
+        ]
+    )
+    for state in deciding:
+        key = state.entry.pk
+        changes: list[Change] = [*field_changes[key], *log_changes.get(key, ())]
+        known = [change for change in changes if change.moment.at < end_of_day(state.on)]
+        loaded[key] = Decisions(state, decisions[key], sorted(known, key=attrgetter("moment")))
+    return loaded
+
+
+def _list_deciding_steps(state: EntryState) -> list[StepTaken]:
+    """List the steps that decide. A meeting has done so even while its step waits for an office."""
+    if state.entry.cleared_on:
+        return []
+    steps = state.definition.steps
+    deciding = (taken for taken in _list_open_steps(state) if is_deciding(state.definition, steps[taken.step]))
+    return [taken for taken in deciding if taken.confirmed or steps[taken.step].meeting]
+
+
+def _list_open_steps(state: EntryState) -> Iterator[StepTaken]:
+    """Yield the recorded steps, without one that waits and may have values which not everybody reads yet."""
+    definition = state.definition
+    for taken in state.steps:
+        if step := definition.steps.get(taken.step):
+            is_reserved = step.filled_by or any(definition.fields[code].filled_by for code in step.fields)
+            if taken.confirmed or not is_reserved:
+                yield taken
+
+
+def _find_originals(states: Sequence[EntryState]) -> dict[UUID, StepTaken]:
+    """Find the rows that steps had before their day or meeting was corrected, which does not decide them again."""
+    copies = [taken for state in states for taken in state.steps if taken.since]
+    if not copies:
+        return {}
+    keys = bind_keys({taken.entry_id for taken in copies})
+    removed = StepTaken.objects.filter(entry__in=keys, proposes="").exclude(removed_at=None)
+    originals: dict[tuple[UUID, str, datetime], StepTaken] = {}
+    for row in removed.order_by("id"):
+        key = (row.entry_id, row.step, row.at)
+        if row.removed_because or row.in_finished_round:  # The next row was taken anew.
+            originals.pop(key, None)
+        else:
+            originals.setdefault(key, row)
+    return {taken.pk: originals.get((taken.entry_id, taken.step, taken.at), taken) for taken in copies}
+
+
+def _load_versions(states: Sequence[EntryState]) -> Mapping[str, list[Register]]:
+    """Load the versions of those registers that have changed since a step was recorded, the latest first."""
+    codes = {
+        state.entry.register_code
+        for state in states
+        if state.definition.version > 1 and any(taken.at < state.entry.register.published_at for taken in state.steps)
+    }
+    versions = defaultdict(list)
+    for version in Register.objects.filter(code__in=codes).order_by("-version") if codes else ():
+        versions[version.code].append(version)
+    return versions
+
+
+def _build_decisions(
+    state: EntryState,
+    changes: Sequence[FieldChange],
+    originals: Mapping[UUID, StepTaken],
+    versions: Mapping[str, Sequence[Register]],
+) -> list[Decision]:
+    definition = state.definition
+    recorded = {taken.step: originals.get(taken.pk, taken) for taken in _list_open_steps(state)}
+    decisions = []
+    for taken in _list_deciding_steps(state):
+        step = definition.steps[taken.step]
+        original = recorded[taken.step]
+        moment = Moment(original.at if step.meeting else original.since or original.at, original.pk)
+        reached = {code for code, row in recorded.items() if (row.at, row.pk) <= moment}
+        kept_empty = set[str]() if taken.before_start else list_kept_empty(definition, step, reached)
+        kept_empty &= _list_fields_then(state, versions.get(state.entry.register_code, ()), moment)
+        kept = list_kept(definition, step, reached) - (_list_empty(state, changes, moment) - kept_empty)
+        later = (row for code, row in recorded.items() if code not in reached and not step.meeting)
+        released = {code: row.at for row in later for code in definition.steps[row.step].fields}
+        decisions.append(Decision(step, taken, moment, frozenset(kept), released))
+    return sorted(decisions, key=attrgetter("moment"))
+
+
+def _list_fields_then(state: EntryState, versions: Sequence[Register], moment: Moment) -> set[str]:
+    """List the fields that the register had at a moment; nobody decided that one which came later is empty."""
+    earlier = (version.readable for version in versions if version.published_at <= moment.at)
+    return set((next(earlier, None) or state.definition).typed_fields)
+
+
+def _list_empty(state: EntryState, changes: Sequence[FieldChange], moment: Moment) -> set[str]:
+    """List the fields that were empty at a moment."""
+    before = {change.code: change.before for change in reversed(changes) if change.moment > moment}
+    fields = state.definition.typed_fields
+    return {code for code in fields if find_content(before.get(code, state.entry.values), code) is None}
+
+
+def _undo_changes(rows: Collection[LogRow], changes: Sequence[Change]) -> list[LogRow]:
+    """Return the rows of a log as they would be without some changes."""
+    undone = [change for change in changes if isinstance(change, LogChange)]
+    added = {change.after for change in undone}
+    restored = {*rows, *(change.before for change in undone if change.before)} - added
+    return sorted(restored, key=attrgetter("on", "pk"))

@@ -1,0 +1,106 @@
+"""Derive from a definition which steps decide, and which fields and logs each of them keeps."""
+
+from collections.abc import Collection, Iterable
+
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.papers import EntryTable, PaperDefinition, PartKind, Source
+from taizhang.domain.registers.definitions.placeholders import ENTRY, FIELD, PERSON, STEP
+from taizhang.domain.registers.definitions.register import RegisterDefinition, list_round_fields
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.rules import EntryRules
+from taizhang.domain.registers.procedure import find_part
+from taizhang.domain.registers.steps.closures import find_basis
+
+
+def is_deciding(definition: RegisterDefinition, step: StepDefinition) -> bool:
+    """Check whether a step has a meeting or a paper, or finishes its entry."""
+    has_paper = any(paper.step == step.code for paper in definition.papers.values())
+    return has_paper or step.meeting is not None or step.code in definition.finishing_steps
+
+
+def list_kept(definition: RegisterDefinition, step: StepDefinition, reached: Collection[str]) -> set[str]:
+    """List the fields and logs that a step keeps, if the steps `reached` were recorded by then.
+
+    Every step keeps what its papers print. A meeting and a finishing step also keep all that was known of the matter.
+    """
+    kept = list_printed_by_step(definition, step)
+    is_finishing = step.code in definition.finishing_steps
+    if step.meeting or is_finishing:
+        kept |= _list_known_fields(definition, reached) - _list_living_fields(definition)
+        kept |= definition.logs.keys() if is_finishing else definition.logs.keys() & find_basis(definition, step)
+    for repetition in (other.again for other in definition.steps.values() if other.again):
+        if step.code not in repetition.steps and not step.closes:  # It outlasts the round.
+            kept -= {*list_round_fields(definition, repetition), repetition.log}
+    return kept
+
+
+def list_kept_empty(definition: RegisterDefinition, step: StepDefinition, reached: Collection[str]) -> set[str]:
+    """List the fields of which a step also decides that they are empty. Filling in any other one is progress."""
+    stated = definition.typed_fields.keys() if step.meeting else list_printed_by_step(definition, step)
+    needed = {code for other in definition.steps.values() for code in _list_needed(definition, other)}
+    general = {code for code, field in definition.typed_fields.items() if code not in needed and not field.filled_by}
+    return (general | _list_asked(definition, reached)) & stated
+
+
+def list_printed_by_step(definition: RegisterDefinition, step: StepDefinition) -> set[str]:
+    """List the typed fields and the logs that the papers of a step print."""
+    papers = (paper for paper in definition.papers.values() if paper.step == step.code)
+    return {code for paper in papers for code in list_printed(definition, paper)}
+
+
+def list_printed(definition: RegisterDefinition, paper: PaperDefinition) -> set[str]:
+    """List the typed fields and the logs that a paper prints, also through formulas and conditions."""
+    codes = list_read(definition, paper.sources.values()) | {interval.extended_by for interval in paper.days.values()}
+    for part in paper.parts:
+        if part.condition:
+            codes |= definition.sources_of(part.condition)
+        if part.kind is PartKind.LOG:
+            codes.add(part.content)
+        elif part.kind is PartKind.TABLE and part.content == EntryTable.FIELDS:
+            codes.update(definition.typed_fields)
+        elif part.kind is PartKind.TABLE and part.content == EntryTable.CALCULATION:
+            codes.update(code for code, field in definition.fields.items() if field.formula)
+    return _resolve_formulas(definition, codes)
+
+
+def list_read(definition: RegisterDefinition, sources: Iterable[Source]) -> set[str]:
+    """List the typed fields and the logs behind placeholders. One of a procedure may read any field."""
+    codes = set[str]()
+    for source in sources:
+        if source.group in (FIELD, PERSON):
+            codes.add(source.code)
+        elif source.group == STEP and source.part == "due" and source.code in definition.steps:
+            codes.add(definition.steps[source.code].due)
+        elif source.group not in (STEP, ENTRY):
+            codes.update(definition.typed_fields)
+    return _resolve_formulas(definition, codes)
+
+
+def _resolve_formulas(definition: RegisterDefinition, codes: set[str]) -> set[str]:
+    formulas = (field.formula for code, field in definition.fields.items() if code in codes and field.formula)
+    return codes.union(*map(definition.sources_of, formulas)) & {*definition.typed_fields, *definition.logs}
+
+
+def _list_asked(definition: RegisterDefinition, steps: Collection[str]) -> set[str]:
+    """List the fields that belong to some steps."""
+    asked = {code for step in steps for code in definition.steps[step].fields}
+    return asked | {code for code, field in definition.typed_fields.items() if field.required_from in steps}
+
+
+def _list_known_fields(definition: RegisterDefinition, reached: Collection[str]) -> set[str]:
+    """List the fields of the entry itself and of some steps, without those that only other steps ask for."""
+    ahead = _list_asked(definition, definition.steps) - _list_asked(definition, reached)
+    return {code for code, field in definition.typed_fields.items() if field.required or code not in ahead}
+
+
+def _list_living_fields(definition: RegisterDefinition) -> set[str]:
+    """List the fields that are meant to stay current: telephone numbers, and what a procedure takes from elsewhere."""
+    phones = {code for code, field in definition.typed_fields.items() if field.type is FieldType.PHONE}
+    return phones.union(find_part(definition, EntryRules).list_completed_fields(definition))
+
+
+def _list_needed(definition: RegisterDefinition, step: StepDefinition) -> set[str]:
+    """List the fields that a step asks for, or that its condition and its times read."""
+    needed = {*_list_asked(definition, [step.code]), *step.rests_on, step.due}
+    needed.update(interval.extended_by for interval in step.intervals)
+    return needed.union(definition.sources_of(step.requires) if step.requires else ())

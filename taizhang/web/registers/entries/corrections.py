@@ -1,0 +1,98 @@
+"""Show the corrections of what an entry's steps have decided, and ask for the reason of a new one."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from uuid import UUID
+
+from django import forms
+from django.http import QueryDict
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.reasons import REGISTER_REASON
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.decisions.history import Decisions, load_decisions
+from taizhang.domain.registers.decisions.sentences import describe_corrections
+from taizhang.domain.registers.logs.changes import LogInput
+from taizhang.domain.registers.models import Entry
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.registers.forms import LogForm, ValuesForm
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+REASON = "correction-reason"  # No code of a field has a hyphen.
+
+
+class ReasonForm(forms.Form):
+    """The one reason of all corrections in a table."""
+
+    def __init__(self, data: QueryDict | None) -> None:
+        super().__init__(data)
+        self.fields[REASON] = build_reason_field()
+
+
+def list_corrections(decisions: Decisions) -> list[str]:
+    """List the sentences about the corrections of an entry."""
+    state = decisions.state
+    return describe_corrections([(state, decisions.list_corrections())], state.on)[state.entry.pk]
+
+
+def find_decided_fields(request: PageRequest, entries: Sequence[Entry]) -> Mapping[UUID, Collection[str]]:
+    """Find for each entry the fields whose change would be a correction."""
+    stepped = [entry for entry in entries if entry.register.definition.steps]
+    loaded = load_decisions(load_states(stepped, request.today)) if stepped else {}
+    return {entry.pk: loaded[entry.pk].kept_fields if entry.pk in loaded else () for entry in entries}
+
+
+def build_reason_field() -> forms.CharField:
+    """Build the input for the reason of a correction."""
+    return forms.CharField(
+        label=pgettext("decided value", "Reason for the correction"),
+        max_length=REGISTER_REASON.max_length,
+        required=False,
+        help_text=gettext("Needed if you change what was voted, published or closed. The page and the papers show it."),
+    )
+
+
+def read_reason(request: PageRequest) -> str:
+    """Return the reason that was posted."""
+    return request.POST.get(REASON, "").strip()
+
+
+def list_unexplained(request: PageRequest, form: ValuesForm, decided: Collection[str]) -> list[str]:
+    """List the decided fields that a valid form changes without a reason. One that had no such input is accepted."""
+    if REASON not in request.POST or read_reason(request):
+        return []
+    return [code for code in form.changes if code in decided]
+
+
+def ask_for_reason(form: ValuesForm, codes: Collection[str]) -> str:
+    """Say which fields need a reason."""
+    labels = gettext(", ").join(str(form[code].label) for code in codes)
+    return gettext("“{fields}” has been decided. Enter the reason for the correction.").format(fields=labels)
+
+
+def offer_row_reason(form: LogForm, decisions: Decisions) -> date | None:
+    """Add the reason to the form of a log that a step has decided, and return the last day for which it is needed."""
+    last_day = decisions.find_last_day(form.definition.code)
+    if last_day:
+        form.fields[REASON] = build_reason_field()
+        form.fields[REASON].help_text = _describe_decided_days(last_day)
+    return last_day
+
+
+def explain_rows(form: LogForm, rows: Sequence[LogInput], last_day: date | None) -> list[LogInput]:
+    """Give the reason to those typed or pasted rows that are corrections, and refuse them without it."""
+    if last_day is None or form.add_prefix(REASON) not in form.data:
+        return list(rows)
+    period = form.definition.find_period(last_day)
+    limit = period.last if period else last_day
+    reason = form.cleaned_data[REASON]
+    if not reason and any(row.on <= limit for row in rows):
+        rule = N_("The rows up to {day} have been decided.")
+        raise Refused(rule, N_("Enter the reason for the correction."), code=REGISTER_REASON.code, day=last_day)
+    return [replace(row, reason=reason) if row.on <= limit else row for row in rows]
+
+
+def _describe_decided_days(last_day: date) -> str:
+    return gettext("Needed for a row up to {day}. The page and the papers show it.").format(day=format_day(last_day))

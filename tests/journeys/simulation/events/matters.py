@@ -1,0 +1,76 @@
+"""Villages vote on matters and publish them, and the amounts are changed before and afterwards."""
+
+from collections.abc import Callable
+from uuid import UUID
+
+from taizhang.domain.registers.models import Entry, Register, StepTaken
+from tests.journeys.simulation.district import District
+from tests.journeys.simulation.events import Affected, event
+from tests.journeys.simulation.model import ONE_DAY, Matter
+from tests.journeys.simulation.users import BECAUSE, must_succeed
+from tests.support.factories import registers
+
+MATTERS = "village-matters"
+FIRST_AMOUNT = 80_000
+COMMITTEE = {"expected": 5, "present": 5}
+VOTE = {"expected": 36, "present": 34, "yes": 30, "no": 4}
+
+
+@event(2, then="change_amount vote_on_matter publish_resolution")
+def propose_matter(district):
+    if not Register.objects.filter(code=MATTERS).exists():
+        registers.register(MATTERS)
+    branch = district.choose_branch().code
+    values = {"name": f"安装路灯{len(district.matters) + 1}期", "proposal": "安装60盏。", "amount": FIRST_AMOUNT}
+    answer = district.secretary(branch).send(f"registers/{MATTERS}/entries", organization=branch, values=values)
+    matter = Matter(UUID(answer["id"]), FIRST_AMOUNT)
+    district.matters[matter.pk] = matter
+
+
+@event(2, then="change_amount publish_resolution undo_vote")
+def vote_on_matter(district):
+    """Enter the meetings that are missing, perhaps long after their day."""
+    matter = _choose_matter(district, lambda matter: matter.voted is None)
+    taken = dict(StepTaken.objects.standing().filter(entry=matter.pk).values_list("step", "on"))
+    day = max([district.choose_day(), Entry.objects.get(pk=matter.pk).opened_on, *taken.values()])
+    meetings = {"proposed": COMMITTEE, "discussed": COMMITTEE, "reviewed": VOTE, "resolved": VOTE}
+    steps = [{"step": code, "on": day, "meeting": meeting} for code, meeting in meetings.items() if code not in taken]
+    district.office().send(f"{matter.path}/steps", **steps[0], following=steps[1:])
+    matter.voted = matter.amount
+
+
+@event(2, then="change_amount")
+def publish_resolution(district):
+    matter = _choose_matter(district, lambda matter: matter.voted and not matter.is_published)
+    values = {"public_until": district.today + 7 * ONE_DAY}
+    district.office().send(f"{matter.path}/steps", step="published", on=district.today, values=values)
+    matter.is_published = True
+
+
+@event(3)
+def change_amount(district):
+    """Change an amount on its page, with a reason or as a form does that has none."""
+    matter = _choose_matter(district, bool)
+    values = Entry.objects.get(pk=matter.pk).values
+    amount = matter.amount + 720_000
+    because = district.random.choice(["", BECAUSE])
+    reason = {"correction-reason": because} if because else {}
+    with must_succeed():
+        district.office().submit(f"/{matter.path}/change/", **(values | {"amount": amount}), **reason)
+    if matter.voted:
+        matter.corrections.append((matter.amount, amount, because))
+    matter.amount = amount
+
+
+@event(1, then="vote_on_matter")
+def undo_vote(district):
+    matter = _choose_matter(district, lambda matter: matter.voted and not matter.is_published)
+    vote = StepTaken.objects.standing().get(entry=matter.pk, step="resolved")
+    district.office().send(f"registers/steps/{vote.pk}/undoing", because=BECAUSE)
+    matter.voted = None
+    matter.corrections.clear()
+    return Affected(f"/{matter.path}/", district.find_successor(vote.entry.organization.code))
+
+
+def _choose_matter(district: District, condition: Callable[[Matter], object]) -> Matter:
+    return district.choose(matter for matter in district.matters.values() if condition(matter))
