@@ -47,6 +47,7 @@ RELEASES = (
     "44b4a501",
     "2227cd85",
     "9672c66a",
+    "cb5eb10d",
 )
 ALWAYS_OPENED = (RELEASES[0], RELEASES[-1])  # The oldest passes through every later migration.
 CASES = [name if name in ALWAYS_OPENED else pytest.param(name, marks=pytest.mark.repetition) for name in RELEASES]
