@@ -70,7 +70,9 @@ def test_a_refused_step_saves_nothing_and_keeps_what_was_typed(town, street):
     assert 'id="id_step_planned_area-wrong"' in said(street.post(at("steps", key), sent), 422)
     sent |= {"area": "80", "words-value": "每天", "opened-on": "2018-06-20"}
     page = said(street.post(at("steps", key), sent), 422)
-    assert not html.fromstring("<main" + page).xpath("//*[@aria-invalid]/ancestor::*[@hidden or self::details[not(@open)]]")
+    assert not html.fromstring("<main" + page).xpath(
+        "//*[@aria-invalid]/ancestor::*[@hidden or self::details[not(@open)]]"
+    )
     assert 'id="id_step_planned_opened-on-wrong"' in page and 'value="80"' in page and "见纪要" in page
     assert (read_days(), Entry.objects.get().values) == ({}, {"name": "汇金活动室"})
     street.post(at("steps", key), sent | {"opened-on": "2018-05-20"})

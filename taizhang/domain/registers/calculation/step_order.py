@@ -153,8 +153,11 @@ def is_handed_over(definition: RegisterDefinition, step: StepDefinition) -> bool
 
 
 def find_arrival_day(taken: StepTaken) -> date:
-    """Return the day from which the other side could see that a step counts. One from an old book has its own day."""
-    if taken.before_start:
+    """Return the day from which the other side could see that a step counts.
+
+    A step from an old book, or one that a command has stored, had arrived on its own day.
+    """
+    if taken.before_start or taken.by_person_id is None:
         return taken.on
     return max(taken.on, localdate(taken.since or taken.at))
 
