@@ -1,6 +1,6 @@
 """A step is one form, steps form stages, and an entry can begin anywhere: on pages and through the API."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from lxml import html
@@ -123,6 +123,8 @@ def test_a_decision_reaches_the_other_side_only_when_it_counts(town, street, ope
 def test_a_corrected_day_must_fit_its_neighbours_and_moves_the_deadline(town, street, opened):
     address = at("step_day", standing(opened, "built").pk) + "?stage=building"
     district = browser_of(town.district_officer)
+    # The district's time runs from the entry of that step, and its own correction does not start it again.
+    opened.steps_taken.filter(step="built").update(at=SEED.at - timedelta(days=21))
     for day in ("2018-05-01", "2018-05-21"):
         assert 'id="id_day_built_on-wrong"' in said(district.post(address, {"on": day}), 422)
     assert district.post(address, {"on": "2018-05-12"}).status_code == 303

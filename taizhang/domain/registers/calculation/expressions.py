@@ -276,7 +276,7 @@ def _select_starts(entry: EntryExpressions, limit: Interval, day: date, of: Oute
 
 def _select_arrival_day() -> Case:
     """Select of a step what `find_arrival_day` returns."""
-    entered_on = TruncDate(Coalesce("since", "at"))
+    entered_on = TruncDate(Case(When(confirmed_by_name="", then=F("at")), default=Coalesce("since", "at")))
     return Case(When(Q(before_start=True) | Q(by_person_id=None), then=F("on")), default=Greatest("on", entered_on))
 
 

@@ -159,7 +159,9 @@ def find_arrival_day(taken: StepTaken) -> date:
     """
     if taken.before_start or taken.by_person_id is None:
         return taken.on
-    return max(taken.on, localdate(taken.since or taken.at))
+    # `since` is the moment of a confirmation, but also that of a corrected day, which must not start the time again.
+    arrived_at = taken.since if taken.since and taken.confirmed_by_name else taken.at
+    return max(taken.on, localdate(arrived_at))
 
 
 def find_filler(definition: RegisterDefinition, step: StepDefinition) -> Filler | None:
