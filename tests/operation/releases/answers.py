@@ -3,6 +3,7 @@
 A request is a user name and an address, with a space between them.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from hashlib import sha256
@@ -21,7 +22,8 @@ Answer = dict[str, Any]
 # These answers describe the product, not the district, so their lists may grow.
 CATALOGUES = ("/api/v1/indicators", "/api/v1/me", "/api/v1/openapi.json", "/api/v1/templates")
 SUMMED = ("/api/v1/indicators/table", "/api/v1/measures")
-PROSE = ("column 1 of 消息",)  # The sentences of messages are for people, and may be reworded.
+# The sentences of messages may be reworded, and an upgrade adds to the audit trail, which has its own hashes.
+FREE_CELLS = re.compile(r"column 1 of 消息|column \d+ of 审计日志")
 MAX_TEXT_LENGTH = 600  # characters
 
 
@@ -47,7 +49,7 @@ def list_breaks(request: str, released: Answer, current: Answer) -> Iterator[str
     is_catalogue = request.split(" ")[1].partition("?")[0] in CATALOGUES
     for key, before in released.items():
         now = current.get(key)
-        if key in PROSE:
+        if FREE_CELLS.fullmatch(key):
             is_kept = now is not None
         elif now is None or before is None:
             is_kept = now == before
