@@ -57,7 +57,6 @@ def test_a_lease_that_is_renewed_on_a_further_page_opens_the_next_matter(distric
     wait_until_ready(page)
     page.locator("main a[href$='/change/']").click()
     page.get_by_label("租期截止日").fill("2019-06-09")
-    page.get_by_label("更正原因").fill("续租一年")
     press(page, "保存")
     expect(page.locator(".tz-decision-next")).to_be_visible()
     expect(page.locator("#waiting")).not_to_contain_text("续租或退出：101")
