@@ -100,6 +100,7 @@ def pay(screen: Page, live: str, centre: Entry, offices: Offices) -> None:
 def correct(screen: Page, live: str, centre: Entry, offices: Offices, photograph) -> None:
     visit(screen, live, centre, offices.district, "change/")
     screen.get_by_label("核定等次").select_option("A")
+    screen.locator("[name=correction-reason]").fill("复核后改为A等")
     press(screen, "保存")
     press(screen, "确认办理")  # The payment no longer covers the subsidy.
     expect(screen.get_by_role("button", name="通过", exact=True)).to_have_count(0)
