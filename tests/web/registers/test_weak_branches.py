@@ -39,7 +39,7 @@ def test_each_office_has_its_deadlines_only_the_district_accepts_and_a_relapse_i
         (date(2018, 3, 31), town.street),
         (date(2018, 5, 15), town.street),
         (date(2018, 6, 9), town.district),
-        (date(2019, 5, 14), town.street),
+        (date(2019, 5, 31), town.street),  # The district entered its acceptance of 14 May on 31 May.
     ]
     counts = measure_register("weak-branches", SEED.on, "/").values
     assert counts == {"identified": 1, "waiting": 0, "accepted": 1, "relapsed": 0}
