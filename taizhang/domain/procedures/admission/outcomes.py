@@ -49,7 +49,8 @@ def find_expired(before: datetime) -> EntryQuerySet:
     """Find the entries that were given up before a time, unless their person has applied again or become a member."""
     versions = list(list_applicant_versions())
     steps = StepTaken.objects.standing().filter(entry=OuterRef("pk"), confirmed=True)
-    is_over = Q(removed_at__isnull=False, removed_at__lt=before) | Q(ended_at__isnull=False, ended_at__lt=before)
+    is_ended = Q(~Q(ending=""), ended_at__isnull=False, ended_at__lt=before)
+    is_over = Q(removed_at__isnull=False, removed_at__lt=before) | is_ended
     for version in versions:
         is_over |= Q(Exists(steps.filter(step__in=_list_failures(version.definition), at__lt=before)), register=version)
     entries = Entry.objects.filter(register__in=versions, cleared_on=None)

@@ -69,9 +69,10 @@ class Relocation:
     def end(self, entry: Entry, ground: str, on: date | None) -> None:
         """Close an entry from a day on; without a ground, open it again."""
         if (entry.ending, entry.ended_on) != (ground, on):
+            first_ended_at = entry.ended_at if entry.ending else None
             entry.ending = ground
             entry.ended_on = on
-            entry.ended_at = (entry.ended_at or self._by.at) if ground else None
+            entry.ended_at = (first_ended_at or self._by.at) if ground else None
             self._changed[entry.pk] = entry
             note(Note("registers.close" if ground else "registers.resume", entry, self._by))
 
