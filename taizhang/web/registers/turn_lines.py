@@ -165,7 +165,10 @@ def _describe_reports(task: SharedTask, definition: RegisterDefinition, latest: 
     period = str(latest) if periods == {latest} else MISSING
     words = {"log": in_words(definition.logs[task.code].label), "period": name_periods(periods)}
     what = begin_with_verb(gettext("Fill in “%(log)s” for %(period)s") % words, in_words(definition.title))
-    note = ngettext("%(count)s entry is still empty", "%(count)s entries are still empty", task.count)
+    if len(periods) > 1:
+        note = ngettext("This concerns %(count)s entry", "This concerns %(count)s entries", task.count)
+    else:
+        note = ngettext("%(count)s entry is still empty", "%(count)s entries are still empty", task.count)
     address = reverse("registers:periods", args=[definition.code, task.code], query={"period": period})
     return ToDo(what, note % {"count": task.count}, address, ICON, gettext("Fill in"))
 

@@ -9,7 +9,7 @@ from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
-from taizhang.domain.registers.turns.lights import list_alerts
+from taizhang.domain.registers.turns.lights import list_alerts, list_shown_alerts
 from tests.support.factories import registers
 from tests.support.factories.orgs import SEED
 
@@ -67,6 +67,19 @@ def test_a_light_is_a_sentence_with_an_action_that_is_possible(rule, is_contacte
 
     assert (alert.colour, alert.sentence.zh) == ("red", sentence)
     assert (alert.action_label and alert.action_label.zh) == button
+
+
+def test_a_page_names_the_review_instead_of_a_delay_that_the_approval_would_end():
+    rules = "[{if: not done(filed), say: {zh: 未备案}}, {if: count(contacts) == 0, say: {zh: 未联系}}]"
+    definition = parse_definition(f"{TEXT}lights:\n  red: {rules}".encode(), "visits")
+    left = StepTaken(step="left", place=0, on=date(2018, 1, 2), confirmed=True)
+    filed = StepTaken(step="filed", place=1, on=date(2018, 1, 15), confirmed=False)
+    state = EntryState(Entry(values={}), definition, date(2018, 5, 31), [left, filed])
+
+    shown = [alert.sentence.zh for alert in list_shown_alerts(state)]
+
+    assert shown == ["未联系", "“备案”已提交，待审核；通过后此项预警解除"]
+    assert [alert.sentence.zh for alert in list_alerts(state)] == ["未备案", "未联系"]
 
 
 @pytest.mark.parametrize(

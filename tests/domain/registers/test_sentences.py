@@ -8,7 +8,7 @@ from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.steps.sentences import Standing, describe_state, name_result, name_task
+from taizhang.domain.registers.steps.sentences import Standing, describe_state, describe_waiting, name_result, name_task
 from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import acting
 from tests.support.factories.definitions import define
@@ -55,6 +55,8 @@ def read(of: Entry, **options) -> tuple[str, Standing]:
         ("决议公开", "公开决议", "决议已公开"),
         ("发展对象报上级备案", "将发展对象报上级备案", "发展对象已报上级备案"),
         ("不动产登记", "办理不动产登记", "不动产已登记"),
+        ("竣工运营", "登记“竣工运营”", "已竣工运营"),
+        ("竣工验收", "竣工验收", "已竣工验收"),
         ("已办结", "办结", "已办结"),
         ("整改中", "完成整改", "整改中"),
         ("第一阶段", "完成第一阶段", "已完成第一阶段"),
@@ -99,6 +101,24 @@ def test_a_refusal_is_no_success(cast, steps, grade, sentence):
     site = add_entry(cast, f"steps: {steps}", grade=grade)
     step_taken(site, "last")
     assert read(site) == sentence
+
+
+@pytest.mark.django_db
+def test_a_payment_that_was_entered_waits_for_its_review(cast):
+    site = add_entry(
+        cast, SUBSIDY.replace("review: true, ", "").replace("拨付}, ", "拨付}, filled_by: district, review: true, ")
+    )
+    step_taken(site, "graded")
+    add_log_rows(entry=site, log="payments", rows=[LogInput(DAY, {"amount": 1})], by=acting(cast.district_officer))
+    assert read(site) == ("待区委党建办审核“拨付”", Standing.WAITING)
+
+
+@pytest.mark.django_db
+def test_nobody_is_waited_for_long_before_the_first_day_of_a_step(cast):
+    again = "{label: {zh: 复核}, filled_by: district, earliest: {after: graded, months: 12}}"
+    site = add_entry(cast, f"steps: {{graded: {{label: {{zh: 定级}}}}, again: {again}}}")
+    step_taken(site, "graded")
+    assert describe_waiting(state(site), site.register.definition.steps["again"]).text == "下一步：区委党建办复核"
 
 
 @pytest.mark.django_db

@@ -105,7 +105,7 @@ def test_board_timeline_list_and_index_put_the_urgent_entries_first(town, bridge
         assert list_names(said(street.get(f"{LIST}?view={view}&q=北"))) == ["北桥"], view
     assert "列入计划 进行中" in text_of(page) and "设计 应完成于 2018年6月9日" in text_of(page) and "今天" in page
     page = said(street.get(f"{LIST}?view=board"))
-    assert page.count("tz-stage-empty") == 2 and "设计 6月9日前" in text_of(page)
+    assert page.count("tz-stage-empty") == 2 and "设计 本环节应于6月9日前完成" in text_of(page)
 
     # The list goes by light and then by deadline, and each of its numbers opens its rows.
     opened = {"": "东南西北中", "due=soon": "西北", "light=red": "东", "on=2018-04-20&due=soon": "南"}

@@ -155,7 +155,7 @@ def test_steps_that_were_handed_over_are_decided_one_after_another_and_routine_s
     assert office.page.xpath("//article//a[@href=$address]", address=address)
     detail = office.page.xpath("string(//article)")
     assert f"待{town.street.placements.get().short_name}验收" in detail and "已修复" in detail
-    assert "“验收”随即完成，下一步是“回访”。" in office.page.text_content()
+    assert "通过后，“验收”随即完成，下一步是“回访”。" in office.page.text_content()
     office.open(office.send(at("steps", wells[0].pk), {}, "checked"))
     assert office.page.get_element_by_id("open-matter").text == "验收：1号井"
     office.open(office.send(at("return", wells[1].steps_taken.get(step="repaired").pk), {"because": "仍不出水"}))

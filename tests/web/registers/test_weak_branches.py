@@ -59,6 +59,16 @@ def test_each_office_has_its_deadlines_only_the_district_accepts_and_a_relapse_i
     assert weak.values["outcome"] == "relapsed"
 
 
+def test_a_deadline_before_the_day_of_the_plan_is_questioned(town):
+    weak = entry(register("weak-branches"), town.street, date(2018, 3, 1), year=2018, branch="HJ1", problems="书记缺位")
+    take_step(entry=weak, step="identified", on=date(2018, 3, 1), by=SEED)
+    street = browser_of(town.street_officer)
+    sent = {"step": "planned", "on": "2018-05-31", "leader": "赵敏", "plan": "选派书记", "due_on": "2018-05-01"}
+    page = said(street.post(at("steps", weak.pk), sent), 422)
+    assert "“整改时限”为2018年5月1日，早于“制定方案”的日期2018年5月31日。" in page
+    assert street.post(at("steps", weak.pk), sent | {"due_on": "2018-05-31"}).status_code == 303
+
+
 def test_the_district_is_asked_before_it_keeps_a_weak_branch_from_its_street(town):
     register("weak-branches")
     district = browser_of(town.district_officer)

@@ -17,6 +17,7 @@ from taizhang.domain.registers.calculation.step_order import (
     find_end_of_wait,
     find_filler,
     find_step_before,
+    find_steps_ahead,
     list_steps_between,
 )
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -128,12 +129,24 @@ def refuse_order(definition: RegisterDefinition, step: StepDefinition, on: date,
 
 
 def find_day_doubts(state: EntryState, step: StepDefinition, on: date) -> Iterator[Doubt]:
-    """Doubt a day that is allowed, but earlier than expected."""
+    """Doubt a day that is allowed, but earlier than expected, or later than a deadline that its step sets."""
     if (first := find_end(state, step.earliest)) and on < first:
         rule = N_("“{step}” is not expected before {first}.")
         yield Doubt(
             rule, N_("Check that it has really been done."), code="registers.early", step=step.label, first=first
         )
+    later = (other for other in find_steps_ahead(state) if other.code != step.code)
+    for code in dict.fromkeys(other.due for other in later if other.due in step.fields):
+        if isinstance(due_on := state.value(code), date) and due_on < on:
+            yield Doubt(
+                N_("“{field}” is {due}, which is before the day of “{step}”, {day}."),
+                N_("Check both days."),
+                code="registers.past-deadline",
+                field=state.definition.fields[code].label,
+                due=due_on,
+                step=step.label,
+                day=on,
+            )
 
 
 def require_no_gap(state: EntryState, step: StepDefinition, on: date) -> None:

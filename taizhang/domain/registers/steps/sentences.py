@@ -4,7 +4,7 @@ A definition may give the two sentences of a step. Otherwise they are derived fr
 All sentences are in the active language, and have no full stop.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
@@ -16,7 +16,7 @@ from taizhang.core.language import in_words, localized
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.calculation.endings import ENDED_LABEL, GROUNDS
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.calculation.step_order import find_returned
+from taizhang.domain.registers.calculation.step_order import find_end, find_returned
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
@@ -25,7 +25,7 @@ from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps import outcomes
 from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.confirmations import is_written_by_roster
-from taizhang.domain.registers.steps.owners import Owner, Owners, find_reviewers
+from taizhang.domain.registers.steps.owners import PREPARATION, Owner, Owners, find_reviewers
 from taizhang.domain.registers.steps.phrases import mentions, rewrite, split_actor
 from taizhang.domain.registers.steps.returns import list_lately_returned
 
@@ -65,10 +65,10 @@ def describe_states(
     """
     owners = Owners(states, on)
     reviewers = find_reviewers(states, on)
-    returned_logs = _find_returned_logs(states) if is_today else {}
+    row_turns = _find_row_turns(states) if is_today else {}
     return {
         state.entry.pk: _describe(
-            state, owners, reviewers.get(state.entry.pk), returned_logs.get(state.entry.pk, ""), is_inside=is_inside
+            state, owners, reviewers.get(state.entry.pk), row_turns.get(state.entry.pk, []), is_inside=is_inside
         )
         for state in states
     }
@@ -82,24 +82,25 @@ def describe_state(state: EntryState, *, is_today: bool = True, is_inside: bool 
 def describe_waiting(
     state: EntryState, step: StepDefinition, owner: Owner | None = None, *, is_inside: bool = False
 ) -> Sentence:
-    """Say who is to take a step."""
+    """Say who is to take a step. Nobody is waited for while its first day is far off."""
     owner = owner or Owners([state], state.on).find(state, step)
+    is_own = owner.organization_id == state.entry.organization_id
+    actor = (_name_own_actor(step) if is_own else "") or owner.name
+    if (find_end(state, step.earliest) or state.on) - state.on > PREPARATION:
+        return _word_task(gettext("Later, for %(owner)s: %(step)s"), actor, name_task(step), step)
     given = outcomes.fill(step.waiting, state, owner.name, shows_values=_shows_values(state, is_inside=is_inside))
     if given:
         return Sentence(given, Standing.WAITING, step)
     if owner.is_party and step.receiver_field:
         return _wait_for(owner.name, gettext("Receive the member"), step)
-    if owner.organization_id != state.entry.organization_id:
-        return _wait_for(owner.name, name_task(step), step)
-    return _wait_for(_name_own_actor(step) or owner.name, name_task(step), step)
+    return _wait_for(actor, name_task(step), step)
 
 
 def describe_review(state: EntryState, step: StepDefinition, reviewer: Owner) -> Sentence:
     """Say who is to review a step that was recorded."""
     if find_receiver(state, step):
         return _wait_for(reviewer.name, gettext("Receive the member"), step)
-    words = {"owner": reviewer.name, "step": in_words(step.label)}
-    return Sentence(gettext("Waiting for %(owner)s to review “%(step)s”") % words, Standing.WAITING, step)
+    return Sentence(_word_review(step.label, reviewer), Standing.WAITING, step)
 
 
 def describe_returned(state: EntryState, step: StepDefinition, owner: Owner | None = None) -> Sentence:
@@ -157,7 +158,7 @@ def is_stop(definition: RegisterDefinition, step: StepDefinition) -> bool:
 
 
 def _describe(
-    state: EntryState, owners: Owners, reviewer: Owner | None, returned_log: str, *, is_inside: bool
+    state: EntryState, owners: Owners, reviewer: Owner | None, row_turns: Sequence[Turn], *, is_inside: bool
 ) -> Sentence:
     steps = state.definition.steps
     if state.ending:
@@ -170,13 +171,28 @@ def _describe(
     for step in (*owners.list_expected_steps(state), *list_lately_returned(state)) if state.returned else ():
         if find_returned(state, step.code):
             return describe_returned(state, step, _find_sender(state, step, owners))
+    returned_log = next((turn.code for turn in row_turns if turn.kind == TurnKind.RETURNED_ROW), "")
     if log := state.definition.logs.get(returned_log):
         return Sentence(_word_return(log.label, owners.find(state, log)), Standing.RETURNED)
     if awaited := owners.find_awaited_step(state):
-        return describe_waiting(state, awaited, owners.find(state, awaited), is_inside=is_inside)
+        review = _describe_row_review(state, awaited, owners, row_turns)
+        return review or describe_waiting(state, awaited, owners.find(state, awaited), is_inside=is_inside)
     if last := _find_last(state):
         return describe_done(state, steps[last.step], is_inside=is_inside)
     return Sentence("", Standing.WAITING)
+
+
+def _describe_row_review(
+    state: EntryState, step: StepDefinition, owners: Owners, row_turns: Sequence[Turn]
+) -> Sentence | None:
+    """Say that a row of the log with which a step is taken waits for a second person, if one does."""
+    log = state.definition.logs.get(step.log)
+    if log is None:
+        return None
+    owner = owners.find(state, log)
+    reviews = (turn for turn in row_turns if turn.kind == TurnKind.CONFIRM_ROW and turn.code == log.code)
+    is_asked = any(turn.owner_id == owner.organization_id for turn in reviews)
+    return Sentence(_word_review(log.label, owner), Standing.WAITING, step) if is_asked else None
 
 
 def _find_last(state: EntryState) -> StepTaken | None:
@@ -191,9 +207,13 @@ def _find_sender(state: EntryState, step: StepDefinition, owners: Owners) -> Own
     return owners.find_nearest(state, None) if step.owner or step.membership else owners.find(state, step)
 
 
-def _find_returned_logs(states: Sequence[EntryState]) -> Mapping[UUID, str]:
+def _find_row_turns(states: Sequence[EntryState]) -> dict[UUID, list[Turn]]:
+    """Find by entry the turns of the rows that were returned, or that wait for a review."""
     keys = [state.entry.pk for state in states if state.definition.logs]
-    return dict(Turn.objects.filter(kind=TurnKind.RETURNED_ROW, entry__in=keys).values_list("entry", "code"))
+    turns = dict[UUID, list[Turn]]()
+    for turn in Turn.objects.filter(kind__in=(TurnKind.RETURNED_ROW, TurnKind.CONFIRM_ROW), entry__in=keys):
+        turns.setdefault(turn.entry_id, []).append(turn)
+    return turns
 
 
 def _name_own_actor(step: StepDefinition) -> str:
@@ -203,8 +223,16 @@ def _name_own_actor(step: StepDefinition) -> str:
 
 
 def _wait_for(name: str, task: str, step: StepDefinition) -> Sentence:
+    return _word_task(gettext("Waiting for %(owner)s: %(step)s"), name, task, step)
+
+
+def _word_task(sentence: str, name: str, task: str, step: StepDefinition) -> Sentence:
     words = {"owner": localized(zh="" if name in task else name, en=name), "step": task}
-    return Sentence(gettext("Waiting for %(owner)s: %(step)s") % words, Standing.WAITING, step)
+    return Sentence(sentence % words, Standing.WAITING, step)
+
+
+def _word_review(label: Wording, reviewer: Owner) -> str:
+    return gettext("Waiting for %(owner)s to review “%(step)s”") % {"owner": reviewer.name, "step": in_words(label)}
 
 
 def _add_outcome(text: str, outcome: str) -> str:

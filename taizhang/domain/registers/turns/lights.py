@@ -4,6 +4,7 @@ A rule without a sentence of its own gets one from those parts of its condition 
 """
 
 from collections.abc import Iterator, Sequence
+from copy import copy
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
@@ -47,8 +48,32 @@ class _Clause:
 
 def list_alerts(state: EntryState) -> list[Alert]:
     """List the reasons for the colour that an entry has; a green one has none. Missing reports are always named."""
+    return _explain_rules(state, _list_holding_rules(state))
+
+
+def list_shown_alerts(state: EntryState) -> list[Alert]:
+    """List the reasons as pages say them: a rule that holds only until a step is approved names that review."""
+    rules = _list_holding_rules(state)
+    step = state.definition.steps.get(state.waiting.step) if state.waiting else None
+    if state.waiting is None or step is None:
+        return _explain_rules(state, rules)
+    approved = copy(state.waiting)
+    approved.confirmed = True
+    after_approval = state.with_step(approved)
+    lasting = [rule for rule in rules if rule.condition.holds(after_approval)]
+    alerts = _explain_rules(state, lasting)
+    if len(lasting) < len(rules):
+        sentence = _say(N_("“{step}” awaits review, and its approval ends this warning"), step=step.label)
+        alerts.append(Alert(rules[0].colour, sentence))
+    return alerts
+
+
+def _list_holding_rules(state: EntryState) -> list[LightRule]:
     colour = state.light
-    rules = [rule for rule in state.definition.light_rules if rule.colour == colour and rule.condition.holds(state)]
+    return [rule for rule in state.definition.light_rules if rule.colour == colour and rule.condition.holds(state)]
+
+
+def _explain_rules(state: EntryState, rules: Sequence[LightRule]) -> list[Alert]:
     lacking = [log for log in list_periodic_logs(state.definition) if not state.ending and list_overdue(state, log)]
     rules = [rule for rule in rules if not any(_only_asks_for(rule, log) for log in lacking)]
     alerts = (_build_alert(state, rule, clause) for rule in rules for clause in _explain_rule(state, rule))

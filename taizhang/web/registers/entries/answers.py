@@ -14,6 +14,7 @@ from taizhang.domain.registers.calculation.step_order import find_steps_ahead
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.steps.phrases import mentions
 from taizhang.domain.registers.steps.refusals import find_open_refusal
 from taizhang.domain.registers.turns.filters import find_turns
 from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
@@ -64,7 +65,7 @@ def offer_step(card: StepCard, form: StepForm) -> Decision:
         effect = gettext("“{step}” is submitted, and is complete once a reviewer approves it.")
         effect = effect.format(step=in_words(step.label))
     else:
-        effect = _describe_completion(state, step)
+        effect = _describe_completion(state, step, is_approval=_is_approval(card, form, received))
     answer_form = AnswerForm(
         reverse("registers:steps", args=[state.entry.pk]),
         answers,
@@ -97,14 +98,22 @@ def offer_acknowledgement(card: StepCard) -> Decision | None:
 def name_step_button(card: StepCard, form: StepForm, received: StepTaken | None) -> str:
     """Name the button that records a step; `received` is the step that the reader could send back instead."""
     step = form.step
-    steps = card.state.definition.steps
     if step.review and not step.owner:
         return gettext("Submit “{step}” for confirmation").format(step=in_words(step.label))
     if form.shows_following:
         return gettext("Record the dated steps")
-    if received and not card.find_owner(step).is_party and (step.filled_by or steps[received.step].party):
+    if _is_approval(card, form, received):
         return pgettext("decision", "Approve")
     return gettext("Record “{step}”").format(step=in_words(step.label))
+
+
+def _is_approval(card: StepCard, form: StepForm, received: StepTaken | None) -> bool:
+    """Check whether a form only passes judgement on the step that its reader has received."""
+    step = form.step
+    if received is None or form.shows_following or card.find_owner(step).is_party:
+        return False
+    is_handed_over = step.filled_by or card.state.definition.steps[received.step].party
+    return bool(is_handed_over) and mentions("judgement", step.label.zh)
 
 
 def _describe_approval(state: EntryState, taken: StepTaken) -> str:
@@ -115,18 +124,22 @@ def _describe_approval(state: EntryState, taken: StepTaken) -> str:
         return gettext("Once this is approved, “{step}” is revoked.").format(step=in_words(step.label))
     if taken.proposes:
         return gettext("Once this is approved, the new values count. Until then the earlier ones do.")
-    return _describe_completion(state, step)
+    return _describe_completion(state, step, is_approval=True)
 
 
-def _describe_completion(state: EntryState, step: StepDefinition) -> str:
+def _describe_completion(state: EntryState, step: StepDefinition, *, is_approval: bool) -> str:
     is_in_order = not (step.closes or step.between or state.definition.any_order)
     ahead = (other for other in find_steps_ahead(state) if other.expected and other.holds_up and not other.between)
     following = next((other for other in ahead if other.code != step.code), None) if is_in_order else None
-    if following:
+    if following and is_approval:
+        sentence = gettext("Once this is approved, “{step}” is complete, and “{following}” comes next.")
+    elif following:
         sentence = gettext("This completes “{step}”, and “{following}” comes next.")
-        sentence = sentence.format(step=in_words(step.label), following=in_words(following.label))
+    elif is_approval:
+        sentence = gettext("Once this is approved, “{step}” is complete.")
     else:
-        sentence = gettext("This completes “{step}”.").format(step=in_words(step.label))
+        sentence = gettext("This completes “{step}”.")
+    sentence = sentence.format(step=in_words(step.label), following=in_words(following.label) if following else "")
     return join_sentences(sentence, gettext("The roster changes with it.")) if step.membership else sentence
 
 

@@ -18,7 +18,7 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.steps.owners import describe_turns
 from taizhang.domain.registers.steps.sentences import Sentence, describe_states
 from taizhang.domain.registers.turns.filters import is_returned
-from taizhang.domain.registers.turns.lights import describe_delay, list_alerts
+from taizhang.domain.registers.turns.lights import describe_delay, list_alerts, list_shown_alerts
 from taizhang.domain.registers.values.queries import label_organizations
 from taizhang.web.registers.procedure_pages import find_pages
 from taizhang.web.ui.pages import PageRequest
@@ -31,6 +31,7 @@ class RowNotes:
     sentence: Sentence
     alerts: str
     other_alerts: str  # without the one that only repeats the missed deadline
+    exported_alerts: str  # Programs read these, so they do not mention a review.
     namesake: str = ""  # what tells the entry from another of the same name
 
 
@@ -41,12 +42,13 @@ def describe_rows(request: PageRequest, states: Sequence[EntryState]) -> dict[UU
     notes = {}
     for state in states:
         key = state.entry.pk
-        reasons = [alert.sentence for alert in list_alerts(state)]
+        reasons = [alert.sentence for alert in list_shown_alerts(state)]
         alerts = gettext("; ").join(map(in_words, reasons))
         others = gettext("; ").join(in_words(reason) for reason in reasons if reason != describe_delay(state))
+        exported = (alert.sentence for alert in list_alerts(state)) if state.waiting else reasons
         has_namesake = name_counts[state.entry.name] > 1
         namesake = find_pages(state.definition).describe_namesake(state) if has_namesake else ""
-        notes[key] = RowNotes(sentences[key], alerts, others, namesake)
+        notes[key] = RowNotes(sentences[key], alerts, others, gettext("; ").join(map(in_words, exported)), namesake)
     return notes
 
 

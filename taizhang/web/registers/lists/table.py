@@ -192,7 +192,7 @@ def _list_standing(definition: RegisterDefinition, output_format: str) -> Iterat
 def _list_note_columns(definition: RegisterDefinition, shown: str) -> Iterator[Column]:
     """Yield as columns what the screen says in the state and below the name."""
     if definition.lights:
-        yield Column("light-reason", gettext(ALERTS), "notes.alerts", shown=shown)
+        yield Column("light-reason", gettext(ALERTS), "notes.exported_alerts", shown=shown)
     if definition.steps:
         yield Column(TURN_COLUMN, gettext(TURN), "turn", shown=shown)
     if stages := name_stages(definition):

@@ -21,7 +21,7 @@ from taizhang.domain.registers.decisions.history import load_decisions
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.steps.progress import list_returns
 from taizhang.domain.registers.steps.refusals import find_refusal
-from taizhang.domain.registers.turns.lights import list_alerts
+from taizhang.domain.registers.turns.lights import list_shown_alerts
 from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.web import additions
@@ -101,7 +101,7 @@ def render_entry(
         "sentence": steps.describe_entry(),
         "values": steps.mark_facts(list_reached_facts(state, show)),
         "includes": find_pages(state.definition).includes,
-        "alerts": list_alerts(state),
+        "alerts": list_shown_alerts(state),
         "corrections": list_corrections(decisions),
         "returns": list_returns(state),
         "refusal": find_refusal(state),
