@@ -1,9 +1,11 @@
 """The papers of admission and transfers state the facts of their own step, and leave judgements blank."""
 
 from datetime import date
+from io import BytesIO
 
 import pytest
 from django.urls import reverse
+from docx import Document
 
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.orgs.actions.memberships import transfer_member
@@ -89,6 +91,10 @@ def test_each_paper_has_the_branch_the_office_and_the_article_of_its_step():
     assert "延长预备期6个月，至2026年10月19日止" in write(case, "extension_resolution")
     record = write(case, "record")
     assert record.index("入党宣誓|") < record.index(f"自此在{name(second)}办理") < record.index("继续教育考察|")
+    plan = plan_documents(BuiltForm("record", "record"), [state(Entry.objects.get(pk=case.pk), TODAY)], None, TODAY)
+    word = Document(BytesIO(write_documents(plan, as_archive=False, because="", by=at(TODAY)).content))
+    *_others, files, _signatures = word.tables
+    assert files.rows[-1].cells[0].paragraphs[0].paragraph_format.keep_with_next
     final = write(case, "confirmation_approval")
     assert "第三十三条" in final and "至2026年10月19日止" in final and "党龄自2026年10月20日算起" in final
     assert f"{name(second)}：" in final and final.endswith(f"{name(offices[1])}\n2026年11月9日")

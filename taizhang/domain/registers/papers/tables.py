@@ -232,10 +232,10 @@ def _build_steps(printer: EntryPrinter) -> Table:
     people = (gettext("Person who entered it"), gettext("Person who confirmed it"))
     heads = [gettext("Step"), gettext("Date"), *people, gettext("Remarks")]
     if any(step.review for step in state.definition.steps.values()):
-        return _build(heads, rows, (21, 27, 12, 17, 23))
+        return _build(heads, rows, (18, 24, 10, 15, 33))
     for row in (heads, *rows):
         del row[-2]  # Nobody confirms these steps.
-    return _build(heads, rows, (24, 27, 14, 35))
+    return _build(heads, rows, (22, 24, 11, 43))
 
 
 def _sort_steps(state: EntryState) -> list[StepTaken]:

@@ -11,6 +11,7 @@ from taizhang.domain.reports.typesetting.page import measure_cells, text_width
 SHORT_TABLE = 12  # lines in its rows, less than half a page
 SHORT_ROLLS = 60  # names, about half a page
 LINE_TO_SIGN = re.compile("[_＿]{4}")
+DAY_TO_FILL = re.compile(r"年[\s_＿]+月[\s_＿]+日")  # in each cell of a table of signatures
 
 
 def is_signed(document: Document) -> bool:
@@ -57,7 +58,29 @@ def has_short_rolls(document: Document) -> bool:
 def list_kept(blocks: Sequence[Block], *, before_closing: bool) -> list[bool]:
     """Tell for each block whether it stays with what follows: nobody signs a page without text (GB/T 9704, 7.3.5.5)."""
     kept = [_is_heading_of(block, following) or _is_to_sign(following) for block, following in pairwise(blocks)]
+    if (start := find_signatures(blocks)) and start < len(blocks) and _is_heading(blocks[start]):
+        kept[start - 1] = True
     return [*kept, before_closing] if blocks else []
+
+
+def find_signatures(blocks: Sequence[Block]) -> int:
+    """Find where the last lines to sign on begin, with their heading; behind the last block if there are none."""
+    signed = [place for place, block in enumerate(blocks) if _is_signature(block)]
+    if not signed:
+        return len(blocks)
+    start = signed[-1]
+    while start - 1 in signed:
+        start -= 1
+    return start - 1 if start and _is_heading(blocks[start - 1]) else start
+
+
+def _is_heading(block: Block) -> bool:
+    return isinstance(block, Paragraph) and bool(block.level) and not block.split()[1]
+
+
+def _is_signature(block: Block) -> bool:
+    """Check whether a block is a table or a line to sign on, and not a sentence with a gap."""
+    return _is_to_sign(block) and not (isinstance(block, Paragraph) and block.text.endswith("。"))
 
 
 def _is_heading_of(block: Block, following: Block) -> bool:
@@ -68,4 +91,6 @@ def _is_heading_of(block: Block, following: Block) -> bool:
 
 
 def _is_to_sign(block: Block) -> bool:
+    if isinstance(block, Table):
+        return len(block.rows) == 1 and all(DAY_TO_FILL.search(plain_text(cell)) for cell in block.rows[0])
     return isinstance(block, Paragraph) and bool(LINE_TO_SIGN.search(block.text))
