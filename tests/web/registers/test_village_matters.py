@@ -68,6 +68,7 @@ def test_the_record_has_the_days_and_votes_of_all_six_steps(town):
     assert state(matter).light == "yellow"
     change_entry(entry=matter, values={"public_until": "2018-05-15"}, by=by)
     assert state(matter).light == "green"
+    change_entry(entry=matter, values={"amount": "800000"}, by=by)
     with pytest.raises(Refused, match="publication"):
         take("reported", 15, result="已装60盏。")
     take("reported", 16, result="已装60盏。")
@@ -76,6 +77,9 @@ def test_the_record_has_the_days_and_votes_of_all_six_steps(town):
     assert "2018年5月8日至2018年5月9日" in notice and "截止日期由2018年5月9日改为2018年5月15日" in notice
     record = download(browser, matter, "paper-record")
     assert all(words in record for words in ("赞成8票", "赞成13票", "已装60盏。", "村务监督委员会主任")), record
+    correction = "涉及金额由空白改为800,000元"
+    assert record.index(correction) < record.index("村党组织书记（签字）")
+    assert correction in download(browser, matter, "paper-result")
     file = browser.get(reverse("registers:document", args=[matter.pk]), {"download": "paper-record"})
     body = unpack(file.content)["word/document.xml"]
     assert b"</w:tbl><w:tbl>" not in body and b"<w:cantSplit/>" in body

@@ -81,6 +81,11 @@ class Decisions:
             if any(decision.is_corrected_by(change) for decision in self._list_concerned(change.code, step))
         ]
 
+    def list_corrections_of(self, steps: Collection[str]) -> list[Change]:
+        """List the corrections of all that some steps have decided."""
+        decisions = [decision for decision in self.decisions if decision.step.code in steps]
+        return [change for change in self.changes if any(decision.is_corrected_by(change) for decision in decisions)]
+
     def recall(self, step: str = "") -> EntryState:
         """Return the state that the papers of a step print, or without a step that of the other documents."""
         entry = copy(self.state.entry)

@@ -26,7 +26,7 @@ def list_kept(definition: RegisterDefinition, step: StepDefinition, reached: Col
     kept = list_printed_by_step(definition, step)
     is_finishing = step.code in definition.finishing_steps
     if step.meeting or is_finishing:
-        kept |= _list_known_fields(definition, reached) - _list_living_fields(definition)
+        kept |= _list_known_fields(definition, reached) - list_living_fields(definition)
         kept |= definition.logs.keys() if is_finishing else definition.logs.keys() & find_basis(definition, step)
     for repetition in (other.again for other in definition.steps.values() if other.again):
         if step.code not in repetition.steps and not step.closes:  # It outlasts the round.
@@ -93,7 +93,7 @@ def _list_known_fields(definition: RegisterDefinition, reached: Collection[str])
     return {code for code, field in definition.typed_fields.items() if field.required or code not in ahead}
 
 
-def _list_living_fields(definition: RegisterDefinition) -> set[str]:
+def list_living_fields(definition: RegisterDefinition) -> set[str]:
     """List the fields that are meant to stay current: telephone numbers, and what a procedure takes from elsewhere."""
     phones = {code for code, field in definition.typed_fields.items() if field.type is FieldType.PHONE}
     return phones.union(find_part(definition, EntryRules).list_completed_fields(definition))

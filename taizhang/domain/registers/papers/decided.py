@@ -8,8 +8,10 @@ from django.utils.translation import override
 
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.decisions.history import load_decisions
-from taizhang.domain.registers.decisions.scope import list_printed, list_read
+from taizhang.domain.registers.decisions.scope import list_living_fields, list_printed, list_read
 from taizhang.domain.registers.decisions.sentences import describe_corrections
+from taizhang.domain.registers.definitions.papers import EntryTable, PartKind
+from taizhang.domain.registers.definitions.placeholders import STEP
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.papers.catalogue import BuiltForm, WordForm
 
@@ -17,15 +19,18 @@ from taizhang.domain.registers.papers.catalogue import BuiltForm, WordForm
 def recall_decided(
     form: WordForm | BuiltForm, states: Sequence[EntryState]
 ) -> tuple[list[EntryState], Mapping[UUID, list[str]]]:
-    """Return the states that a form prints, and by entry the sentences about the corrections of what it prints."""
+    """Return the states that a form prints, and by entry the sentences about the corrections that it must show."""
     recalled = []
     corrected = []
     for decisions in load_decisions(states).values():
-        step, printed = _find_subject(form, decisions.state.definition)
+        definition = decisions.state.definition
+        step, printed = _find_subject(form, definition)
         recalled.append(decisions.recall(step))
-        corrected.append(
-            (decisions.state, [change for change in decisions.list_corrections(step) if change.code in printed])
-        )
+        shown = [change for change in decisions.list_corrections(step) if change.code in printed]
+        cited = decisions.list_corrections_of(_list_cited_steps(form, definition) - {step})
+        personal = list_living_fields(definition)  # A public notice must not gain a birthday or a telephone number.
+        shown += [change for change in cited if change.code not in personal]
+        corrected.append((decisions.state, [change for change in decisions.changes if change in shown]))
     with override(settings.LANGUAGE_CODE):
         return recalled, describe_corrections(corrected, states[0].on) if states else {}
 
@@ -37,3 +42,13 @@ def _find_subject(form: WordForm | BuiltForm, definition: RegisterDefinition) ->
     if paper := definition.papers.get(form.paper):
         return paper.step, list_printed(definition, paper)
     return "", {*definition.typed_fields, *definition.logs}
+
+
+def _list_cited_steps(form: WordForm | BuiltForm, definition: RegisterDefinition) -> set[str]:
+    """List the steps to which a form refers. Without their corrections, a reader takes the new values as decided."""
+    if isinstance(form, WordForm):
+        return {source.code for source in form.sources.values() if source.group == STEP}
+    paper = definition.papers.get(form.paper)
+    if paper is None or any(part.kind is PartKind.TABLE and part.content == EntryTable.STEPS for part in paper.parts):
+        return set(definition.steps)
+    return {source.code for source in paper.sources.values() if source.group == STEP}

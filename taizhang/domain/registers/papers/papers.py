@@ -30,6 +30,7 @@ from taizhang.domain.registers.papers.tables import EntryPrinter, build_log_tabl
 from taizhang.domain.registers.papers.values import EntryNumber, Reason, Value
 from taizhang.domain.registers.values.written_texts import find_protected
 from taizhang.domain.reports.typesetting.document import Block, Document, Form, Paragraph, format_day
+from taizhang.domain.reports.typesetting.page_breaks import find_signatures
 from taizhang.kernel.errors import N_
 from taizhang.kernel.word.placeholders import NOT_XML, PLACEHOLDER
 
@@ -102,7 +103,8 @@ class Paper:
         printer = EntryPrinter(self.state, self.reader, whole)
         title = _fill(paper.heading, named)
         blocks = [block for part in self._list_parts() for block in _build_part(part, named, printer)]
-        blocks += _build_corrections(corrections)
+        signatures = find_signatures(blocks)
+        blocks[signatures:signatures] = _build_corrections(corrections)
         warnings = list(_list_warnings(self.state, self.reader, paper))
         if is_draft(paper, self.state):
             title = gettext("{title} (draft)").format(title=title)
