@@ -98,7 +98,7 @@ def test_a_question_does_not_name_an_entry_if_it_means_a_longer_name_of_the_same
     assert is_named(case, "接收李明为预备党员")
 
 
-def test_more_voters_than_the_branch_has_members_are_doubted_if_its_roster_reaches_back(cast, matters):
+def test_too_many_or_far_too_few_voters_for_a_branch_are_doubted_if_its_roster_reaches_back(cast, matters):
     matter = state(store_entry(matters, cast.second, "村道硬化"))
 
     def list_doubts(voters: int) -> list[tuple[str, int]]:
@@ -107,7 +107,8 @@ def test_more_voters_than_the_branch_has_members_are_doubted_if_its_roster_reach
             read_choice(matter, matters.definition.steps["resolved"], count, DAY)
         return [(doubt.code, doubt.values["members"]) for doubt in doubts]
 
-    assert list_doubts(4) == []
+    assert list_doubts(4) == list_doubts(2) == []
+    assert list_doubts(1) == [("registers.meeting.voters", 4)]
     assert list_doubts(5) == [("registers.meeting.voters", 4)]
 
     # A roster of probationers alone has only the admissions that were entered afterwards.

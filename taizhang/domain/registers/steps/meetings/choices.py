@@ -27,6 +27,7 @@ from taizhang.domain.registers.steps.meetings.facts import MeetingCount, find_fa
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.kernel.errors import N_, Refused
 
+MEMBERS_MEETING = "L01"
 COMMISSIONERS = (PostKind.ORGANIZATION, PostKind.PUBLICITY, PostKind.DISCIPLINE, PostKind.COMMISSIONER)
 MOST_RECORDS = 40
 LEAST_LIKENESS = 0.5  # the share of an entry's name that a question must repeat to be proposed
@@ -163,7 +164,7 @@ def _find_convener(state: EntryState, step: StepDefinition) -> UUID:
 
 
 def _doubt_voters(state: EntryState, step: StepDefinition, meeting: StepMeeting) -> Iterator[Doubt]:
-    """Doubt more voters than members, unless the roster does not reach back to the meeting."""
+    """Doubt more voters than the roster of that day has, and a members' meeting of less than half of them."""
     if has_named_meeting(state, record_id=None, held_on=meeting.held_on, expected=meeting.expected, yes__isnull=False):
         return
     places = Placement.objects.on(meeting.held_on)
@@ -173,11 +174,18 @@ def _doubt_voters(state: EntryState, step: StepDefinition, meeting: StepMeeting)
     below = places.under(place.path).values("organization")
     roster = Membership.objects.on(meeting.held_on).filter(organization__in=below)
     members = roster.count()
+    formal = roster.filter(standing=Standing.FORMAL).count()
+    expected = meeting.expected or 0
+    code = "registers.meeting.voters"
     # An admission that is entered afterwards puts its probationer on the roster of a day before the roster begins.
-    if members < (meeting.expected or 0) and roster.filter(standing=Standing.FORMAL).exists():
+    if members < expected and formal:
         text = N_("You entered {expected} voters, but the roster has {members} members on that day.")
         remedy = N_("Count only those who are entitled to vote.")
-        yield Doubt(text, remedy, code="registers.meeting.voters", expected=meeting.expected, members=members)
+        yield Doubt(text, remedy, code=code, expected=expected, members=members)
+    elif MEMBERS_MEETING in require_rule(step).kinds and 2 * expected < formal:
+        text = N_("You entered {expected} voters, but the roster has {members} full members on that day.")
+        remedy = N_("Count all who are entitled to vote, also those who were absent.")
+        yield Doubt(text, remedy, code=code, expected=expected, members=formal)
 
 
 def _read_chosen(state: EntryState, step: StepDefinition, choice: RecordChoice) -> StepMeeting:
