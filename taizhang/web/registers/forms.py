@@ -47,6 +47,11 @@ _LIMITS = {  # by whether there is a least and a most
     (True, False): _("At least %(least)s."),
     (False, True): _("At most %(most)s."),
 }
+_LIMITS_OF_PEOPLE = {
+    (True, True): _("From %(least)s to %(most)s people."),
+    (True, False): _("At least %(least)s people."),
+    (False, True): _("At most %(most)s people."),
+}
 _ATTRIBUTES = {
     FieldType.MOMENT: {"type": "datetime-local"},
     **{kind: {"inputmode": "decimal"} for kind in NUMBERS},
@@ -290,11 +295,12 @@ def _compact(value: Any) -> set[str]:
 
 def _write_help(field: FieldDefinition) -> str:
     """Say what a field takes, and within which limits."""
-    limits = _LIMITS.get((field.least is not None, field.most is not None), "")
+    is_people = field.type is FieldType.PEOPLE
+    limits = (_LIMITS_OF_PEOPLE if is_people else _LIMITS).get((field.least is not None, field.most is not None), "")
     if field.least == 0 and field.most is None:
         limits = ""
     elif field.least is not None and field.least == field.most:
-        limits = _("Exactly %(least)s.")
+        limits = _("Exactly %(least)s people.") if is_people else _("Exactly %(least)s.")
     size = find_own_size(field) if find_typed_unit(field) else 1
     if size == 1 and find_quantity(field) is Quantity.YUAN:
         limits = "" if field.least == 0 and field.most is None else limits

@@ -16,6 +16,7 @@ from taizhang.domain.registers.steps.meetings.choices import (
     propose_candidate,
 )
 from taizhang.domain.registers.steps.meetings.facts import MeetingCount
+from taizhang.domain.registers.steps.sentences import describe_done
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import acting
@@ -64,6 +65,7 @@ def test_the_record_has_the_days_and_votes_of_all_six_steps(town):
             take("resolved", 7, MeetingCount(expected=36, present=present, yes=yes, no=present - yes))
         assert refused.value.code.startswith("registers.meeting")
     take("resolved", 7, MeetingCount(expected=36, present=24, yes=13, no=11))
+    assert describe_done(state(matter), matter.register.definition.steps["resolved"]).text == "村民代表会议已表决通过"
     take("published", 8, public_until="2018-05-09")
     assert state(matter).light == "yellow"
     change_entry(entry=matter, values={"public_until": "2018-05-15"}, by=by)

@@ -144,6 +144,8 @@ def name_result(step: StepDefinition, *, has_outcome: bool = False) -> str:
     if step.receiver_field:
         return pgettext("transfer", "Received")
     result = rewrite("results", step.label.zh)
+    if step.meeting and step.meeting.needs_vote and not step.meeting.may_fail:
+        result = rewrite("votes", result) or result
     if step.review and not has_outcome:
         result = rewrite("approvals", result) or result
     return localized(zh=result, en=result if step.label.en == step.label.zh else step.label.en)
