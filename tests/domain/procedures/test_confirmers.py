@@ -104,7 +104,7 @@ def test_accepting_ones_own_letter_confirms_nothing(cast, member, sender, is_con
     accept_member(entry=letter, on=MOVED, by=office)
     page = browser_of(cast.secretary).get(f"/registers/entries/{letter.pk}/").text
     assert read_duty(cast) == (is_confirmed, int(is_confirmed))
-    assert (f"{office.name}审核" in page) == is_confirmed
+    assert (f"{office.name}已接收该党员" in page) == is_confirmed
     assert ["无他人审核记录" not in text for text in (page, print_entry(cast, letter))] == [is_confirmed] * 2
 
 

@@ -112,8 +112,16 @@ def test_the_receivers_program_refuses_with_a_reason_and_accepts_the_next_letter
     for words in ("对方不接收", "form=supplied"):
         assert words in page and words not in own
     assert problem(answer(first, "received")) == (422, "registers.step")
-    answer(issue(transfers, town, branch=town.second.code), "received")
+    assert "tz-step-is-stopped" in page
+    [address] = html.fromstring(page).xpath("//a[contains(., '重新开具介绍信')]/@href")
+    [branch] = html.fromstring(browser_of(town.secretary).get(address).text).xpath("//input[@name='branch']/@value")
+    second = issue(transfers, town, branch=branch)
+    answer(second, "received")
     assert find_branches(town.member.person) == [town.second]
+    receiver = browser_of(town.other_secretary)
+    assert f"{town.other_secretary.person.name}已接收该党员" in receiver.get(f"/registers/entries/{second.pk}/").text
+    undoing = reverse("registers:undoing", args=[standing(first, "refused").pk])
+    assert undoing in own and undoing not in receiver.get(f"/registers/entries/{first.pk}/").text
 
 
 def test_a_refusal_is_the_senders_to_do_until_a_new_letter_a_move_or_one_click(town, transfers):

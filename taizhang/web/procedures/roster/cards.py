@@ -20,6 +20,7 @@ from taizhang.domain.registers.calculation.endings import GROUNDS
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.people import find_changing_step, list_naming_fields
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
+from taizhang.domain.registers.steps.sentences import Sentence, Standing
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.web.registers.entries.step_card import Facts, StepCard
 from taizhang.web.registers.entries.step_forms import StepForm
@@ -141,6 +142,10 @@ class RosterCard(StepCard):
     def has_warning(self) -> bool:
         """Whether the entry was closed without a step, or too few of its people remain."""
         return bool(self.people.ending) or any(replacement.is_owed for replacement in self.people.replacements)
+
+    def describe_entry(self) -> Sentence:
+        """Leave an ending to its warning, which also has the day."""
+        return Sentence("", Standing.STOPPED) if self.state.ending else super().describe_entry()
 
     def mark_facts(self, facts: Facts) -> Facts:
         """Note below a field who has taken over, and who has left."""

@@ -12,14 +12,17 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.procedures.transfers.letters import Letter, find_completion_day, is_arrival, list_letters
+from taizhang.domain.procedures.transfers.shapes import Direction
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.remarks import label_step
 from taizhang.domain.registers.steps.sentences import Sentence
+from taizhang.domain.registers.values.links import read_uuids
 from taizhang.web.decisions import Act, Answer, Decision, Part
 from taizhang.web.orgs.people.additions import membership_context
 from taizhang.web.procedures.roster.cards import RosterCard
+from taizhang.web.procedures.transfers.forms import DIRECTION, REPLACES
 from taizhang.web.procedures.transfers.lookups import get_shape, is_only_receiver, is_receiver
 from taizhang.web.registers.entries.answers import build_answer_form, build_decision
 from taizhang.web.registers.entries.step_card import Facts
@@ -64,16 +67,25 @@ class TransferCard(RosterCard):
         form.initial["on"] = self.request.today
         return form
 
+    @cached_property
+    def _has_member_left(self) -> bool:
+        members = read_uuids([self.state.entry.values.get(self.shape.member, "")]).values()
+        stays = Membership.objects.on(self.request.today).filter(person__in=members)
+        return not stays.filter(organization=self.state.entry.organization_id).exists()
+
     @property
     def may_reissue(self) -> bool:
         """Whether the reader can replace a letter that has ended without a move, or has expired."""
         shape = self.shape
         has_failed = not self.state.taken.keys().isdisjoint((shape.refused, shape.expired, shape.withdrawn))
-        return self.may_edit and (has_failed or bool(self.letter and self.letter.has_expired))
+        is_void = has_failed or bool(self.letter and self.letter.has_expired)
+        return self.may_edit and is_void and not self._has_member_left
 
     def list_retries(self) -> list[Act]:
-        """Offer a new letter for the same member."""
-        query = {"direction": self.direction.value, "member": self.state.entry.values.get(self.shape.member, "")}
+        """Offer a new letter for the same member and destination."""
+        entry = self.state.entry
+        member = entry.values.get(self.shape.member, "")
+        query = {DIRECTION: self.direction.value, "member": member, REPLACES: str(entry.pk)}
         address = reverse("registers:new", args=[self.state.definition.code], query=query)
         return [Act(gettext("Issue a new letter"), address)] if self.may_reissue else []
 
@@ -93,8 +105,14 @@ class TransferCard(RosterCard):
         return (self.answer is None or bool(taken.proposes)) and super().may_decide(taken)
 
     def may_undo(self, taken: StepTaken) -> bool:
-        """Check whether the reader can undo a step; an arrival is corrected on the roster."""
-        return taken.step != self.shape.arrived and super().may_undo(taken)
+        """Check whether the reader can undo a step; an arrival is corrected on the roster.
+
+        A letter that has failed cannot come back into force once its member has left.
+        """
+        shape = self.shape
+        if taken.step == shape.arrived or not super().may_undo(taken):
+            return False
+        return not (taken.step in (shape.refused, shape.expired, shape.withdrawn) and self._has_member_left)
 
     def find_day_form(self, taken: StepTaken) -> DayForm | None:
         """Return the form that corrects the day of a step, likewise."""
@@ -119,6 +137,12 @@ class TransferCard(RosterCard):
         if step.code == self.shape.refused and is_only_receiver(self.request, self.state.entry):
             return gettext("Reception refused")
         return label_step(self.state, taken) if taken else in_words(step.label)
+
+    def describe_confirmer(self, step: StepDefinition, name: str) -> str:
+        """Say who has accepted the member; only the receipt of a letter to the outside is reviewed."""
+        if step.code == self.shape.receipt.code and self.direction is Direction.INSIDE:
+            return gettext("member accepted by {name}").format(name=name)
+        return super().describe_confirmer(step, name)
 
     def offer_answer(self) -> Decision | None:
         """Offer the receiver to accept the member, or to refuse that."""

@@ -19,16 +19,19 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.links import read_uuids
 from taizhang.domain.registers.values.mentions import PersonMention
 from taizhang.domain.registers.values.names import Names
+from taizhang.domain.registers.values.queries import find_names
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.people.forms import RegistrationForm
 from taizhang.web.orgs.people.locked_days import CONSENT
 from taizhang.web.procedures.transfers.lookups import get_shape
+from taizhang.web.registers.entries.editing import write_initial
 from taizhang.web.registers.entries.forms import ChangeForm, NewEntryForm
 from taizhang.web.registers.forms import build_field
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.pages import PageRequest
 
 DIRECTION = "direction"  # the parameter that chooses the form
+REPLACES = "replaces"  # the parameter with the letter whose destination is proposed
 PROPOSED = "proposed-number"  # the hidden input with a number that the user has yet to check
 STATED = ("id", "name", "id_number", "sex", "ethnicity", "standing", "phone")  # what a letter says of its member
 Keepers = Sequence[tuple[str, str]]
@@ -58,6 +61,7 @@ class LetterForm(NewEntryForm):
             field = definition.fields[shape.member]
             mention = PersonMention(field, stay.person.name, stay.organization_id, Names(request.today))
             self.initial[shape.member] = mention.label_person(str(stay.person_id))
+            self.initial.update(self._read_destination(request, stay))
 
     def clean(self) -> None:
         """Ask once about a proposed number if the letter is dated in another year."""
@@ -74,6 +78,18 @@ class LetterForm(NewEntryForm):
         """Leave the destination to the direction."""
         if organization.name != self.shape.branch:
             super().pair_fields(organization, text)
+
+    def _read_destination(self, request: PageRequest, stay: Membership) -> dict[str, Any]:
+        """Return the destination of the letter that this one replaces, as the form shows it."""
+        shape = self.shape
+        keys = read_uuids([request.GET.get(REPLACES, "")]).values()
+        letters = Entry.objects.of(self.definition.code).standing().filter(organization=stay.organization_id)
+        letter = letters.filter(pk__in=keys).first()
+        if letter is None:
+            return {}
+        codes = {shape.branch} if self.direction is Direction.INSIDE else {shape.destination, shape.addressee}
+        fields = {code: self.definition.fields[code] for code in codes & self.fields.keys()}
+        return write_initial(fields, letter.values, find_names(fields.values(), [letter.values], request.today))
 
     def _ask_for_destination(self) -> None:
         shape = self.shape

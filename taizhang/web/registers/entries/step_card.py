@@ -23,7 +23,7 @@ from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.steps.closures import Closure, list_offices
 from taizhang.domain.registers.steps.handovers import find_protections
-from taizhang.domain.registers.steps.owners import Owner, Owners
+from taizhang.domain.registers.steps.owners import Owner, Owners, find_reviewers
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.steps.returns import list_returnable
 from taizhang.domain.registers.steps.rules import cite, find_authors, list_excused_steps
@@ -82,6 +82,11 @@ class StepCard:
     def describe_waiting(self, step: StepDefinition) -> str:
         """Say who is to take a step."""
         return describe_waiting(self.state, step, self.find_owner(step), is_inside=True).text
+
+    def describe_submission(self) -> str:
+        """Say to which office the waiting step was submitted."""
+        reviewer = find_reviewers([self.state], self.request.on).get(self._entry.pk)
+        return gettext("Submitted to {office} for review.").format(office=reviewer.name) if reviewer else ""
 
     def may_take(self, step: StepDefinition) -> bool:
         """Check whether the reader takes a step, and can enter all that it still needs."""
@@ -252,6 +257,10 @@ class StepCard:
     def name_step(self, step: StepDefinition, taken: StepTaken | None = None) -> str:
         """Return the name of a step. `taken` is its record, where the page lists that."""
         return in_words(step.label)
+
+    def describe_confirmer(self, step: StepDefinition, name: str) -> str:
+        """Say what the second person of a step has done."""
+        return gettext("reviewed by {name}").format(name=name)
 
     def mark_facts(self, facts: Facts) -> Facts:
         """Return the details for the entry's own page, which shows the `note` of a detail below its value."""

@@ -15,6 +15,7 @@ from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.confirmations import find_confirmer
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.remarks import list_cautions, list_remarks
+from taizhang.domain.registers.steps.sentences import is_stop
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +29,7 @@ class StepLine:
     remarks: Sequence[str] = ()
     cautions: Sequence[str] = ()
     confirmer: str = ""
+    is_stop: bool = False  # whether it has ended the entry without success
 
     @property
     def is_present(self) -> bool:
@@ -123,6 +125,7 @@ def _build_line(
         remarks=list_remarks(state, taken),
         cautions=list_cautions(state, taken),
         confirmer=confirmer.name if confirmer else "",
+        is_stop=taken.confirmed and is_stop(state.definition, step),
     )
 
 
