@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from lxml import html
 
 from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
@@ -81,6 +82,8 @@ def work(town):
 def test_the_page_asks_for_a_reason_and_every_paper_keeps_the_voted_amount(town, work):
     browser = browser_of(town.secretary)
     assert "更正：" not in show(browser, work)
+    page = html.fromstring(browser.get(at("changing", work.pk)).text)
+    assert page.xpath(f"string(//label[@for='id_{REASON}'])") == "更正原因"
     tab = Tab(browser, at("changing", work.pk), "amount")
     assert "须填写更正原因" in read(tab.save({"amount": "800000"}))
     assert tab.save({REASON: "漏了一个零"}).status_code == 303

@@ -23,6 +23,12 @@ from taizhang.web.ui.pages import PageRequest
 REASON = "correction-reason"  # No code of a field has a hyphen.
 
 
+class ReasonField(forms.CharField):
+    """The reason of a correction. Whether it is needed depends on what is changed, so it is not marked as optional."""
+
+    is_conditional = True
+
+
 class ReasonForm(forms.Form):
     """The one reason of all corrections in a table."""
 
@@ -46,7 +52,7 @@ def find_decided_fields(request: PageRequest, entries: Sequence[Entry]) -> Mappi
 
 def build_reason_field() -> forms.CharField:
     """Build the input for the reason of a correction."""
-    return forms.CharField(
+    return ReasonField(
         label=pgettext("decided value", "Reason for the correction"),
         max_length=REGISTER_REASON.max_length,
         required=False,
