@@ -99,6 +99,22 @@ def test_the_page_asks_for_a_reason_and_every_paper_keeps_the_voted_amount(town,
     assert "更正：" not in show(browser, work, on="2018-05-30")
 
 
+def test_an_instruction_is_printed_for_its_new_addressee_with_the_day_of_the_change(town):
+    values = {"name": "党务公开", "owner": "区委办公室", "due_on": "2018-11-30"}
+    target = entry(register("annual-targets"), town.district, date(2018, 5, 1), **values)
+    take(target, "agreed")
+    browser = browser_of(town.district_officer)
+    district = acting(town.district_officer, hour=23)
+    change_entry(entry=target, values={"due_on": "2018-10-31"}, because="提前", by=district)
+    paper = download(browser, target, "paper-assignment")
+    assert "请于2018年11月30日前" in paper and "2018年5月7日" in paper, paper
+
+    change_entry(entry=target, values={"owner": "区民政局", "due_on": "2018-06-15"}, because="分工调整", by=district)
+    paper = download(browser, target, "paper-assignment")
+    assert "区民政局：" in paper and "请于2018年6月15日前" in paper and "由“区委办公室”改为“区民政局”" in paper, paper
+    assert "2018年5月31日" in paper.split() and "2018年5月7日" not in paper, paper
+
+
 def test_the_grid_asks_once_and_a_finished_entry_is_not_asked_about_again(town, work):
     take(work, "posted")
     take(work, "done", result="已装60盏")

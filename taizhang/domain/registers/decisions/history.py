@@ -104,6 +104,27 @@ class Decisions:
                 logs[code] = _undo_changes(logs.get(code, ()), undone)
         return replace(self.state, entry=entry, logs=logs)
 
+    def find_reassignment(self, step: str, addressed: Collection[str]) -> Moment | None:
+        """Find when an instruction was last changed, if one of the fields that name its addressee has been.
+
+        A vote, an approval and a finishing step give no instruction, and a correction of what they keep changes none.
+        """
+        finishing = self.state.definition.finishing_steps
+        own = [decision for decision in self.decisions if decision.step.code == step]
+        final = [row for row in self.decisions if row.step.meeting or row.step.review or row.step.code in finishing]
+        changes = [
+            change
+            for change in self.changes
+            if any(decision.is_corrected_by(change) for decision in own)
+            and not any(decision.is_corrected_by(change) for decision in final)
+        ]
+        return changes[-1].moment if any(change.code in addressed for change in changes) else None
+
+    def move(self, step: str, moment: Moment) -> "Decisions":
+        """Return them as if a step had been recorded at a later moment."""
+        moved = (replace(row, moment=moment) if row.step.code == step else row for row in self.decisions)
+        return replace(self, decisions=sorted(moved, key=attrgetter("moment")))
+
     def _list_concerned(self, code: str, step: str) -> list[Decision]:
         """List the decisions about a field or log on which a paper rests: the last vote up to its step, and that."""
         decisions = [decision for decision in self.decisions if code in decision.kept]

@@ -84,6 +84,7 @@ class Paper:
     state: EntryState
     reader: ValueReader
     definition: PaperDefinition
+    reissued_on: date | None = None  # for another addressee
 
     def read_values(self) -> dict[str, Value]:
         """Return the values of the placeholders that are printed, by their labels."""
@@ -125,7 +126,7 @@ class Paper:
         paper = self.definition
         if paper.dating is Dating.BY_HAND or is_draft(paper, self.state):
             return None
-        return self._find_step_day(paper.step) if paper.step else self.state.on
+        return self.reissued_on or (self._find_step_day(paper.step) if paper.step else self.state.on)
 
     def _find_step_day(self, code: str) -> date | None:
         is_own = code == self.definition.step

@@ -83,11 +83,11 @@ def plan_documents(
     on = states[0].on
     if isinstance(form, WordForm):
         states = [state for state in states if is_for_entry(form, state)]
-    states, corrections = recall_decided(form, states)
+    states, corrections, reissued_on = recall_decided(form, states)
     reader = ValueReader(states, account, on, today)
     built: Mapping[Entry, Paper | Printout] = {}
     if isinstance(form, BuiltForm):
-        built = _plan_built(form, states, reader)
+        built = _plan_built(form, states, reader, reissued_on)
         values = {entry: document.read_values() for entry, document in built.items()}
     else:
         sources = form.sources.items()
@@ -137,12 +137,14 @@ def _find_reveal_reason(form: WordForm | BuiltForm, states: Sequence[EntryState]
     return ""
 
 
-def _plan_built(form: BuiltForm, states: Sequence[EntryState], reader: ValueReader) -> Mapping[Entry, Paper | Printout]:
+def _plan_built(
+    form: BuiltForm, states: Sequence[EntryState], reader: ValueReader, reissued_on: Mapping[UUID, date]
+) -> Mapping[Entry, Paper | Printout]:
     """Plan a printout for every entry, or a paper for those that have reached it."""
     if not form.paper:
         return {state.entry: Printout(state, reader) for state in states}
     reached = [(state, paper) for state in states for paper in list_papers(state) if paper.code == form.paper]
-    return {state.entry: Paper(state, reader, paper) for state, paper in reached}
+    return {state.entry: Paper(state, reader, paper, reissued_on.get(state.entry.pk)) for state, paper in reached}
 
 
 def _load_entries(rows: EntryQuerySet, most: int) -> list[Entry]:
