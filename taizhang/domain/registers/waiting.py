@@ -20,9 +20,9 @@ from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
 from taizhang.domain.registers.actions.effects.submissions import submit_step
 from taizhang.domain.registers.actions.steps.steps import lapse_step
 from taizhang.domain.registers.calculation.states import load_states
-from taizhang.domain.registers.models import Correction, Entry, LogRow, StepTaken, Turn, TurnKind
+from taizhang.domain.registers.models import Correction, Entry, LogRow, StepTaken, Turn
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
-from taizhang.domain.registers.turns.filters import RETURNS, is_due
+from taizhang.domain.registers.turns.filters import RETURNS
 from taizhang.domain.reviews.actions.transitions import apply_moves
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel import trees
@@ -102,13 +102,3 @@ def _is_not_entered_again(recipient: Recipient) -> Q:
     closing = StepTaken.objects.standing().filter(entry=OuterRef("entry"), at=OuterRef("returned_at"))
     steps = steps.filter(~Exists(closing.filter(note=OuterRef("removed_because"))))
     return (is_about(steps) | is_about(rows)) & ~has_own_line
-
-
-@listed_while(Kind.ENTRY_ASSIGNED)
-def _has_no_step_due(recipient: Recipient) -> Q:
-    """List an entry for its new owner, unless one of its steps is on their list already."""
-    turns = Turn.objects.filter(entry=OuterRef("entry"), is_party=True)
-    turns = turns.filter(owner_id__in=recipient.find_reached(Permission.REGISTERS_WRITE))
-    has_begun = Q(starts_on=None) | Q(starts_on__lte=recipient.on)
-    steps = turns.filter(has_begun, is_due(recipient.on), kind__in=(TurnKind.STEP, *RETURNS))
-    return is_about(Correction.objects.filter(Exists(turns), ~Exists(steps)))

@@ -250,7 +250,6 @@ MATTERS = [
         mark="{town.refused_step.entry_id}",
     ),
     Matter(Kind.STEP_RETURNED, "secretary", _read, mark="{town.lapsed_step.entry_id}"),
-    Matter(Kind.ENTRY_ASSIGNED, "street_officer", _read),
     Matter(
         "decisions: consultations",
         "district_officer",

@@ -142,8 +142,9 @@ def _ask_for_step(matter: _Matter, step: StepDefinition) -> Turn:
     if returned := find_returned(state, step.code):
         details = {"subject_id": returned.pk, "author_id": returned.by_person_id, "remark_zh": returned.removed_because}
         return matter.address(owner, TurnKind.RETURNED_STEP, step.code, due_on=due_on, is_handed_over=True, **details)
-    days = {"starts_on": _find_first_day(state, step, due_on), "due_on": due_on}
-    turn = matter.address(owner, TurnKind.STEP, step.code, is_handed_over=_is_handed_over(matter, owner), **days)
+    days = {"starts_on": _find_first_day(state, step, owner, due_on), "due_on": due_on}
+    is_handed_over = _is_handed_over(matter, owner) and not (owner.is_party and _waits_for_reports(state, step))
+    turn = matter.address(owner, TurnKind.STEP, step.code, is_handed_over=is_handed_over, **days)
     if find_filler(state.definition, step) and not owner.is_party:
         turn.subject_id = owner.organization_id  # `find_turns` passes it upwards while nobody there can take it.
     return turn
@@ -158,16 +159,21 @@ def _find_last_day(matter: _Matter, step: StepDefinition) -> date | None:
     return min(filter(None, days), default=None)
 
 
-def _find_first_day(state: EntryState, step: StepDefinition, due_on: date | None) -> date | None:
-    """Return from when a step is listed. While it waits for periodic reports, only these are asked for."""
+def _waits_for_reports(state: EntryState, step: StepDefinition) -> bool:
+    """Check whether the condition of a step reads a periodic log, and does not hold yet."""
     definition = state.definition
     periodic = {code for code, log in definition.logs.items() if log.every}
-    if (
-        periodic
-        and step.requires
-        and periodic & definition.sources_of(step.requires)
-        and not step.requires.holds(state)
-    ):
+    if not (periodic and step.requires):
+        return False
+    return bool(periodic & definition.sources_of(step.requires)) and not step.requires.holds(state)
+
+
+def _find_first_day(state: EntryState, step: StepDefinition, owner: Owner, due_on: date | None) -> date | None:
+    """Return from when a step is listed.
+
+    While it waits for periodic reports, the keeper is only asked for these. A party always sees what it was given.
+    """
+    if not owner.is_party and _waits_for_reports(state, step):
         return due_on - HORIZON if due_on else date.max
     if listed_from := find_end(state, step.listed_from):
         return listed_from
