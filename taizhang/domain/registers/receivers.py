@@ -10,6 +10,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.signals import duty_closing
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.signals import false_records_changed
+from taizhang.domain.registers.actions.effects.corrected_decisions import notify_deciders
 from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
 from taizhang.domain.registers.models import Correction, Deadline
 from taizhang.domain.registers.signals import entries_corrected
@@ -28,8 +29,9 @@ def refuse_closing_deadline(duty: Duty, **more: Any) -> None:
 
 @receiver(entries_corrected, dispatch_uid="taizhang.news-of-corrections")
 def tell_of_corrections(corrections: Sequence[Correction], by: Actor, **more: Any) -> None:
-    """Tell those to whom a correction gives work, from whom it takes work, or whom it leaves less time."""
+    """Tell those whose work, whose time or whose decision a correction changes."""
     notify_corrected(corrections, by)
+    notify_deciders(corrections, by)
 
 
 @receiver(false_records_changed, dispatch_uid="taizhang.false-meetings-of-steps")

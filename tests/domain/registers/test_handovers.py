@@ -105,13 +105,13 @@ def test_an_organisation_is_told_what_others_enter_for_it_and_once_of_many(cast)
     report(task, 10, acting(cast.district_officer))
     add(entries=[EntryInput(cast.street, {"name": name}) for name in "乙丙丁戊"])
     reported = "整改任务“甲”：进度（2018年5月）已登记。"
-    assert read_notices(cast.secretary) == ["整改任务“甲”：本单位已列为牵头单位。", reported]
+    assert read_notices(cast.secretary) == ["整改任务“甲”：你单位已列为牵头单位。", reported]
     many = "整改任务“乙”：已列入台账。“丙”：已列入台账。“丁”：已列入台账。共涉及4项。"
     assert read_notices(cast.street_officer) == ["整改任务“甲”：已列入台账。", reported, many]
     reader = access.account(orgs.person(cast.first))
     access.grant(reader, Role.LEADER, cast.community)
     add(entries=[EntryInput(cast.street, {"name": "己", "lead": cast.community.code})])
-    assert read_notices(reader) == ["整改任务“己”：本单位已列为牵头单位。"]
+    assert read_notices(reader) == ["整改任务“己”：你单位已列为牵头单位。"]
 
 
 def test_only_the_district_corrects_what_it_accepted_and_a_broken_condition_reopens_the_steps(cast):

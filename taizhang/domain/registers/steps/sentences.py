@@ -93,6 +93,10 @@ def describe_waiting(
         return Sentence(given, Standing.WAITING, step)
     if owner.is_party and step.receiver_field:
         return _wait_for(owner.name, gettext("Receive the member"), step)
+    outsider = _name_outsider(state, step, owner) if _shows_values(state, is_inside=is_inside) else ""
+    if outsider:
+        words = {"waiting": _wait_for(outsider, name_task(step), step).text, "owner": owner.name}
+        return Sentence(gettext("{waiting}, to be recorded by {owner}").format(**words), Standing.WAITING, step)
     return _wait_for(actor, name_task(step), step)
 
 
@@ -216,6 +220,15 @@ def _find_row_turns(states: Sequence[EntryState]) -> dict[UUID, list[Turn]]:
     for turn in Turn.objects.filter(kind__in=(TurnKind.RETURNED_ROW, TurnKind.CONFIRM_ROW), entry__in=keys):
         turns.setdefault(turn.entry_id, []).append(turn)
     return turns
+
+
+def _name_outsider(state: EntryState, step: StepDefinition, owner: Owner) -> str:
+    """Name the party of a step if it is only a text, and no organisation, so that the owner records for it."""
+    field = state.definition.fields.get(step.party)
+    if owner.is_party or field is None or not field.filled_from:
+        return ""
+    name = str(state.entry.values.get(field.filled_from) or "")
+    return "" if name in (owner.name, owner.short_name) else name
 
 
 def _name_own_actor(step: StepDefinition) -> str:

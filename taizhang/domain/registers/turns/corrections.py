@@ -67,7 +67,8 @@ def _list_party_news(correction: Correction, by: Actor) -> Iterator[Addressed]:
     after = map_parties(definition, entry.values, by.on)
     for organization_id, field in before.items():
         if after.get(organization_id) is not field:
-            news = News((), Kind.ENTRY_CORRECTED, correction, by, write_both(partial(word_former_party, field)))
+            outcome = write_both(partial(word_former_party, definition, field))
+            news = News((), Kind.ENTRY_CORRECTED, correction, by, outcome)
             is_shut_out = organization_id not in after and organization_id != entry.organization_id
             name = name_entries(definition, [correction.before], by.on)[0] if is_shut_out else ""
             yield organization_id, replace(news, former_name=name)
@@ -75,7 +76,8 @@ def _list_party_news(correction: Correction, by: Actor) -> Iterator[Addressed]:
         if before.get(organization_id) is not field and find_part(definition, EntryRules).tells_parties(entry):
             has_work = field.party and (field.party.steps or field.party.reports)
             kind = Kind.ENTRY_ASSIGNED if has_work else Kind.ENTRY_CORRECTED
-            yield organization_id, News((), kind, correction, by, write_both(partial(word_new_party, field)))
+            outcome = write_both(partial(word_new_party, definition, field))
+            yield organization_id, News((), kind, correction, by, outcome)
 
 
 def _list_deadline_news(changes: Sequence[Change], by: Actor) -> Iterator[Addressed]:
@@ -85,7 +87,7 @@ def _list_deadline_news(changes: Sequence[Change], by: Actor) -> Iterator[Addres
             due_on = after.due_on(step)
             earlier_on = before.due_on(step)
             if due_on and due_on < (earlier_on or date.max):
-                outcome = write_both(partial(word_deadline, step, due_on, earlier_on))
+                outcome = write_both(partial(word_deadline, after.definition, step, due_on, earlier_on))
                 yield owners.find(after, step).organization_id, News((), Kind.ENTRY_CORRECTED, subject, by, outcome)
 
 

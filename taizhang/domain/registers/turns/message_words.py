@@ -13,6 +13,7 @@ from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.parties import map_parties
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
@@ -65,23 +66,44 @@ def word_message(stories: Sequence[Story], count: int) -> str:
     return join_sentences(*(_word_story(story, is_first=story is stories[0]) for story in stories), rest)
 
 
-def word_new_party(field: FieldDefinition) -> str:
-    """Say that an entry names the reader's organisation."""
-    return gettext("Your organisation is now named as “{field}”").format(field=in_words(field.label))
+def word_new_party(definition: RegisterDefinition, field: FieldDefinition) -> str:
+    """Say that an entry names the reader's organisation: to do something, or as the one that it is about."""
+    name = _name_field(definition, field)
+    if field.party and (field.party.steps or field.party.reports):
+        return gettext("Your organisation is now named as “{field}”").format(field=name)
+    return gettext("Your organisation has been listed as “{field}”").format(field=name)
 
 
-def word_former_party(field: FieldDefinition) -> str:
+def word_former_party(definition: RegisterDefinition, field: FieldDefinition) -> str:
     """Say that it no longer does."""
-    return gettext("Your organisation is no longer named as “{field}”").format(field=in_words(field.label))
+    return gettext("Your organisation is no longer named as “{field}”").format(field=_name_field(definition, field))
 
 
-def word_deadline(step: StepDefinition, due_on: date, earlier_on: date | None) -> str:
-    """Say that a step has less time than it had."""
-    words = {"step": in_words(step.label), "day": date_format(due_on)}
+def word_deadline(definition: RegisterDefinition, step: StepDefinition, due_on: date, earlier_on: date | None) -> str:
+    """Say that a step has less time than it had. A deadline that is a field has the name of that."""
+    field = None if step.within else definition.fields.get(step.due)
+    of_step = gettext("The deadline for “{step}”").format(step=in_words(step.label))
+    words = {"deadline": in_words(field.label) if field else of_step, "day": date_format(due_on)}
     if earlier_on is None:
-        return gettext("The deadline for “{step}” is {day}").format(**words)
-    sentence = gettext("The deadline for “{step}” was brought forward from {earlier} to {day}")
+        return gettext("{deadline} was set to {day}").format(**words)
+    sentence = gettext("{deadline} was brought forward from {earlier} to {day}")
     return sentence.format(earlier=date_format(earlier_on), **words)
+
+
+def word_corrected_decision(definition: RegisterDefinition, codes: Sequence[str], name: str) -> str:
+    """Say who has corrected some decided fields or logs. It names no value, so it also suits a sealed entry."""
+    fields = definition.fields
+    labels = (
+        _name_field(definition, fields[code]) if code in fields else in_words(definition.logs[code].label)
+        for code in codes
+    )
+    parts = gettext(", ").join(dict.fromkeys(labels))
+    return gettext("{name} corrected “{parts}”, which had been decided").format(name=name, parts=parts)
+
+
+def _name_field(definition: RegisterDefinition, field: FieldDefinition) -> str:
+    """Name a field as lists do: by the text that it is filled from, if it has one."""
+    return in_words(definition.fields.get(field.filled_from, field).label)
 
 
 def _word_story(story: Story, *, is_first: bool) -> str:
@@ -137,8 +159,9 @@ def _word_entry(state: EntryState, item: News) -> Iterator[str]:
         return
     parties = map_parties(state.definition, state.entry.values, state.on)
     field = parties.get(item.organization_id) if item.organization_id else None
-    yield word_new_party(field) if field else gettext("It was added to the register")
-    if step := state.definition.steps.get(state.entry.step):
+    yield word_new_party(state.definition, field) if field else gettext("It was added to the register")
+    step = state.definition.steps.get(state.entry.step)
+    if step and not (field and step.code == state.definition.order[0]):  # Naming the party is what that step does.
         yield str(describe_done(state, step))
 
 

@@ -1,7 +1,7 @@
 """Send each person one message for all that an action has done in a register."""
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -43,10 +43,19 @@ Message = list[list[News]]  # The news of each entry.
 
 def tell(news: Iterable[News]) -> None:
     """Tell people of something when the action ends. Nobody is told of their own acts."""
-    defer(_send, (item for item in news if set(item.people) - {None, item.by.person_id}))
+    known = list(news)
+    tell_afterwards(lambda: known)
 
 
-def _send(news: list[News]) -> None:
+def tell_afterwards(find_news: Callable[[], Iterable[News]]) -> None:
+    """Tell news that can only be found when the action has done everything else."""
+    defer(_send, [find_news])
+
+
+def _send(sources: list[Callable[[], Iterable[News]]]) -> None:
+    news = [item for find_news in sources for item in find_news() if set(item.people) - {None, item.by.person_id}]
+    if not news:
+        return
     by = news[0].by
     messages = list(_list_messages(news))
     named = {own[0].entry.pk for _people, message in messages for own in message[:MOST_SINGLE]}

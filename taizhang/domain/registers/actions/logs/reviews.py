@@ -7,6 +7,7 @@ from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.actions.effects.closures import protect_rows
+from taizhang.domain.registers.actions.effects.corrected_decisions import notify_deciders
 from taizhang.domain.registers.actions.logs.rows import lock_row
 from taizhang.domain.registers.actions.logs.storage import (
     enforce_log_rules,
@@ -36,6 +37,7 @@ def confirm_log_row(*, row: LogRow, by: Actor) -> None:
         update_many(LogRow, [waiting], ("confirmed", "confirmed_by_name", "since", "removed_at", "removed_because"))
         take_effect([waiting], by)
     notify_confirmed(waiting, by)
+    notify_deciders([waiting], by)
     notify_removed([waiting.replaces] if waiting.removes and waiting.replaces else [], by)
     withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=[waiting.pk])
     note_row("registers.log-confirm", waiting, waiting.reason, by)

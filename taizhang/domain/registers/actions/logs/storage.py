@@ -15,6 +15,7 @@ from taizhang.domain.notices.actions.notifications import Notification, notify_m
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.actions.effects.checks import require_checks, require_checks_of_past_year
 from taizhang.domain.registers.actions.effects.closures import protect_rows
+from taizhang.domain.registers.actions.effects.corrected_decisions import notify_deciders
 from taizhang.domain.registers.actions.effects.presence import count_people
 from taizhang.domain.registers.actions.effects.revocations import reopen_unfounded
 from taizhang.domain.registers.actions.entries.entries import group_by_register
@@ -43,6 +44,7 @@ def write_log_rows(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
     note_log_rows(rows, by)
     notify_recorded([row for row in effective if not row.removes], by)
     notify_removed([row.replaces for row in effective if row.removes and row.replaces], by)
+    notify_deciders(effective, by)
     return rows
 
 
