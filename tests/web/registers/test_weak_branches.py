@@ -54,7 +54,7 @@ def test_each_office_has_its_deadlines_only_the_district_accepts_and_a_relapse_i
     assert load_states([weak], date(2018, 7, 1))[0].light == "green"
     browser = browser_of(town.street_officer)
     sent = read_inputs(said(browser.get(at("changing", weak.pk)))) | {"outcome": "lasting"}
-    assert "已完成" in said(browser.post(at("changing", weak.pk), sent), 422)
+    assert "须填写更正原因" in said(browser.post(at("changing", weak.pk), sent), 422)
     weak.refresh_from_db()
     assert weak.values["outcome"] == "relapsed"
 
