@@ -73,7 +73,8 @@ def json_response(request: HttpRequest, answer: BaseModel | Created, *, waits: b
     tag = _tag(content)
     doubts = [*getattr(request, "doubts", ()), *([_build_waiting_warning()] if waits else [])]
     if remarks := _describe_doubts(doubts):  # about this request, and so no part of the version
-        content = json.dumps({**model.model_dump(mode="json"), **remarks}, ensure_ascii=False).encode()
+        fields = {**model.model_dump(mode="json"), **remarks}
+        content = json.dumps(fields, ensure_ascii=False, separators=(",", ":")).encode()
     if request.method in ("GET", "HEAD") and _known(request, "If-None-Match", tag):
         response = HttpResponse(status=304)
         del response.headers["Content-Type"]
