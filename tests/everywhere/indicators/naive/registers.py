@@ -4,9 +4,11 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.registers.calculation.gaps import list_missing, list_missing_in
 from taizhang.domain.registers.calculation.scales import find_field_scale, find_measure_scale
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.people import awaits_step
+from taizhang.domain.registers.indicators.gaps import widen_measure
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.values.units import is_averaged
 
@@ -104,6 +106,9 @@ def count_measures(definition, states):
             yield f".{code}.greatest", max(numbers)
         else:
             yield f".{code}", COMBINE[measure.aggregate](numbers)
+        concerned = [state for state in states if is_measured(widen_measure(definition, measure), state)]
+        gaps = [list_missing_in(state, measure.of) + list_missing_in(state, measure.where) for state in concerned]
+        yield f".{code}.incomplete", sum(map(bool, gaps))
 
 
 def count_fields(definition, states):
@@ -135,6 +140,10 @@ def count_period(case, definition, states):
     yield ".entries.new", sum(case.has(state.entry.opened_on) for state in states)
     yield ".entries.closed", sum(map(case.has, ends))
     for log in definition.logs.values():
+        gaps = [
+            [gap for gap in list_missing(state, log) if case.has(gap.first) and case.has(gap.last)] for state in states
+        ]
+        yield f".log.{log.code}.incomplete", sum(map(bool, gaps))
         for field in log.fields.values():
             name = f"{log.code}.{field.code}"
             logged = [list_logged(case, state, name) for state in states]
