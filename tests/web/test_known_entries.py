@@ -58,7 +58,6 @@ RETURN_UNCOMPARED = {
     "show_scores": "Its arguments are the key of the row.",
     "create_coverage": "Its condition compares all arguments.",
     "plan_tour": "Its query and its condition compare the entry.",
-    "from_decisions": "It passes on stored decisions, and nobody types into it.",
     "import_sheet": "The identifier is made for one plan of one file.",
 }
 
