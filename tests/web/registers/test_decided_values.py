@@ -107,7 +107,7 @@ def test_an_instruction_is_printed_for_its_new_addressee_with_the_day_of_the_cha
     district = acting(town.district_officer, hour=23)
     change_entry(entry=target, values={"due_on": "2018-10-31"}, because="提前", by=district)
     paper = download(browser, target, "paper-assignment")
-    assert "请于2018年11月30日前" in paper and "2018年5月7日" in paper, paper
+    assert "请于2018年10月31日前" in paper and "由2018年11月30日改为2018年10月31日" in paper, paper
 
     change_entry(entry=target, values={"owner": "区民政局", "due_on": "2018-06-15"}, because="分工调整", by=district)
     paper = download(browser, target, "paper-assignment")

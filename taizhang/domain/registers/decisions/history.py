@@ -105,7 +105,7 @@ class Decisions:
         return replace(self.state, entry=entry, logs=logs)
 
     def find_reassignment(self, step: str, addressed: Collection[str]) -> Moment | None:
-        """Find when an instruction was last changed, if one of the fields that name its addressee has been.
+        """Find when an instruction was last changed, if a field that names its addressee, or their deadline, has been.
 
         A vote, an approval and a finishing step give no instruction, and a correction of what they keep changes none.
         """
@@ -118,7 +118,9 @@ class Decisions:
             if any(decision.is_corrected_by(change) for decision in own)
             and not any(decision.is_corrected_by(change) for decision in final)
         ]
-        return changes[-1].moment if any(change.code in addressed for change in changes) else None
+        deadlines = {each.due for each in self.state.definition.steps.values() if each.party and each.due}
+        decisive = {*addressed, *deadlines} if addressed else set()
+        return changes[-1].moment if any(change.code in decisive for change in changes) else None
 
     def move(self, step: str, moment: Moment) -> "Decisions":
         """Return them as if a step had been recorded at a later moment."""
