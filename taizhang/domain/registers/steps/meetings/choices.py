@@ -176,16 +176,15 @@ def _doubt_voters(state: EntryState, step: StepDefinition, meeting: StepMeeting)
     members = roster.count()
     formal = roster.filter(standing=Standing.FORMAL).count()
     expected = meeting.expected or 0
-    code = "registers.meeting.voters"
     # An admission that is entered afterwards puts its probationer on the roster of a day before the roster begins.
     if members < expected and formal:
         text = N_("You entered {expected} voters, but the roster has {members} members on that day.")
         remedy = N_("Count only those who are entitled to vote.")
-        yield Doubt(text, remedy, code=code, expected=expected, members=members)
+        yield Doubt(text, remedy, code="registers.meeting.voters", expected=expected, members=members)
     elif MEMBERS_MEETING in require_rule(step).kinds and 2 * expected < formal:
         text = N_("You entered {expected} voters, but the roster has {members} full members on that day.")
         remedy = N_("Count all who are entitled to vote, also those who were absent.")
-        yield Doubt(text, remedy, code=code, expected=expected, members=formal)
+        yield Doubt(text, remedy, code="registers.meeting.voters", expected=expected, members=formal)
 
 
 def _read_chosen(state: EntryState, step: StepDefinition, choice: RecordChoice) -> StepMeeting:
