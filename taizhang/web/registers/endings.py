@@ -44,7 +44,7 @@ def load_year_ends(request: PageRequest, registers: Sequence[Register]) -> YearE
 
 
 def list_past_years(request: PageRequest, register: Register, year_ends: YearEnds) -> list[int]:
-    """List the years whose lists are offered: those before a new beginning, and those whose totals have begun anew."""
+    """List the years whose lists are offered: those before a new beginning, and those whose totals have restarted."""
     years = {rollover.year for rollover in year_ends.restarts}
     definition = register.definition
     if any(map(definition.adds_up_year, definition.formulas)):

@@ -206,7 +206,7 @@ def _find_originals(states: Sequence[EntryState]) -> dict[UUID, StepTaken]:
     originals: dict[tuple[UUID, str, datetime], StepTaken] = {}
     for row in removed.order_by("id"):
         key = (row.entry_id, row.step, row.at)
-        if row.removed_because or row.in_finished_round:  # The next row was taken anew.
+        if row.removed_because or row.in_finished_round:  # The step was taken again in the next row.
             originals.pop(key, None)
         else:
             originals.setdefault(key, row)
