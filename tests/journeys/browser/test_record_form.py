@@ -90,7 +90,7 @@ def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submi
     tap_twice(phone, "answers")
     assert not Activity.objects.exists()
     assert max(*heights, measure_height(phone)) <= phone.viewport_size["height"]
-    assert ["x-background" in preview.headers for preview in previews] == [True]
+    assert ["x-background" in preview.headers for preview in previews] == [False]  # Another day may have another roll.
 
     phone.go_back()
     expect_screen(phone, "roll")
@@ -117,15 +117,29 @@ def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submi
     assert (record.held_on.day, record.starts_at, record.present) == (16, None, 7)
 
 
-def test_a_busy_server_still_sends_the_roll_of_a_committee(district, live, phone):
-    def refuse_background(route):
-        if "x-background" in route.request.headers:
+def test_a_busy_server_never_leaves_the_roll_of_another_day_or_kind(district, live, phone):
+    is_background = []
+
+    def refuse(route):
+        is_background.append("x-background" in route.request.headers)
+        if is_background[-1] or len(is_background) == 2:
             route.fulfill(status=503)
         else:
             route.continue_()
 
     enter(phone, live, district.secretary)
-    phone.route("**/preview/", refuse_background)
+    phone.route("**/preview/", refuse)
+    phone.goto(f"{live}/records/new/?institution=L05")
+    phone.get_by_label("议题", exact=True).fill("学习党章")
+    go_on(phone, "roll")
+    phone.go_back()
+    phone.get_by_label("活动日期").fill("2018-05-03")
+    phone.locator("form[data-record]:not([data-settling]) [data-next]").click()
+    expect(phone.get_by_role("alert")).to_be_visible()
+    expect_screen(phone, "content")
+    go_on(phone, "roll")
+    assert is_background == [True, False, False]
+
     phone.goto(f"{live}/records/new/")
     expect(phone.locator("#roll")).to_contain_text(district.member.person.name)
     phone.locator("[name=institutions][value=L02]").press("Space")

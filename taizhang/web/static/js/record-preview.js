@@ -9,13 +9,21 @@ export class Preview {
     this.element = form.querySelector("#preview");
     this.answered = null;
     this.request = null;
-    this.kindsOfRoll = this.describeKinds("[checked]"); // The server drew the roll for these, whatever a draft restores.
+    this.drawnRoll = this.describeRoll("defaultChecked", "defaultValue"); // A restored draft does not change the roll.
     // The form is then submitted only after a new answer. The browser's page of errors would lose the chosen files.
     window.addEventListener("offline", () => (this.answered = null));
   }
 
   get isCurrent() {
     return this.answered === this.describeInput();
+  }
+
+  get isRollOutdated() {
+    return this.drawnRoll !== this.describeRoll();
+  }
+
+  get isRollRefused() {
+    return this.hasFailed && this.isRollOutdated;
   }
 
   // failures.js marks the preview until a request succeeds.
@@ -31,23 +39,25 @@ export class Preview {
     let isUnchanged = true;
     const compare = () => (isUnchanged = asked === this.describeInput());
     this.element.addEventListener("htmx:beforeOnLoad", compare, { once: true });
-    const kinds = this.describeKinds(":checked");
+    const roll = this.describeRoll();
     // A preview gives way to pages on a busy server, unless the user waits for the roll that it brings.
-    this.element.toggleAttribute("data-background", kinds === this.kindsOfRoll);
+    this.element.toggleAttribute("data-background", !this.isRollOutdated);
     this.request = this.send();
     const isAnswered = await this.request;
     this.request = null;
     this.element.removeEventListener("htmx:beforeOnLoad", compare);
-    if (isAnswered && !this.hasFailed) this.kindsOfRoll = kinds;
+    if (isAnswered && !this.hasFailed) this.drawnRoll = roll;
     // The answer itself may add inputs, such as the lists of another roll.
     this.answered = isAnswered && isUnchanged && !this.hasFailed ? this.describeInput() : null;
     return isAnswered;
   }
 
-  // Names the chosen kinds, unless they all have the usual roll of all members.
-  describeKinds(selector) {
-    const boxes = [...this.form.querySelectorAll(`[name=institutions]${selector}`)];
-    return boxes.some((box) => "ownRoll" in box.dataset) ? boxes.map((box) => box.value).join() : "";
+  // Names all that the roll depends on. The kinds do not matter while they all have the usual roll of all members.
+  describeRoll(checked = "checked", value = "value") {
+    const boxes = [...this.form.querySelectorAll("[name=institutions]")].filter((box) => box[checked]);
+    const kinds = boxes.some((box) => "ownRoll" in box.dataset) ? boxes.map((box) => box.value) : [];
+    const { held_on: day, update_roll: update } = this.form.elements;
+    return [day[value], Boolean(update?.[checked]), ...kinds].join();
   }
 
   send() {

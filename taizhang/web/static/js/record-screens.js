@@ -148,7 +148,8 @@ class Screens {
     }
     if (this.screen === "kinds") return this.open("content");
     if (this.screen === "roll") this.seenRoll = this.rollKey;
-    await this.waitForPreview();
+    const isAnswered = await this.waitForPreview();
+    if (isAnswered && this.preview.isRollRefused) return; // failures.js has said why. Offline, the user may go on.
     if (!this.stopAtOpenQuestion()) this.open(this.screen === "content" && this.needsRoll() ? "roll" : "answers");
   }
 
@@ -204,7 +205,7 @@ class Screens {
     if (this.isBusy) return;
     const isAnswered = await this.waitForPreview();
     showAnswers(this.form);
-    if (!isAnswered) return;
+    if (!isAnswered || this.preview.isRollRefused) return;
     if (this.stopAtOpenQuestion()) this.settle();
     else setTimeout(() => this.submitChecked());
   }
