@@ -15,10 +15,11 @@ import psutil
 ENTRIES = 20_000
 LIST = "list"
 IMPORT = "import"
+JOB = "job"
 
 
 def serve() -> None:
-    """Answer each line of standard input, which is LIST or IMPORT, with the seconds that this work took."""
+    """Answer each line of standard input, which is LIST, IMPORT or JOB, with the seconds that this work took."""
     from taizhang.config import cli
 
     answers = os.fdopen(os.dup(1), "w")
@@ -41,6 +42,8 @@ def serve() -> None:
         if line.strip() == LIST:
             add_unrelated_member()
             seconds = _measure(open_list)
+        elif line.strip() == JOB:
+            seconds = _measure(import_module("taizhang.config.jobs").store_imported_turns, "", register.code)
         else:
             book = benchmark._write_book()
             seconds = _measure(benchmark._import, register, book)

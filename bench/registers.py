@@ -4,7 +4,7 @@ A member is added before each visit, because somebody in a district is always at
 have no targets. They are the work that `bench.compare_nocodb` gives to NocoDB.
 
 With `--against`, both commits also open a list of 20,000 entries and import 20,000 more, and their processor times are
-compared.
+compared. The job that adds the import's to-do items afterwards is measured by itself.
 """
 
 import io
@@ -13,6 +13,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from statistics import mean, quantiles
@@ -33,6 +34,7 @@ from bench.measurements import Figure
 from bench.rosters import actor, district
 from taizhang.config.data_folder import find_data_folder
 from taizhang.config.postgres.database import analyze
+from taizhang.core.actor import Channel
 from taizhang.core.bulk import copy_rows
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Reach, Role
@@ -100,12 +102,13 @@ def compare_with_commit(kept: Path, commit: str) -> list[Figure]:
         rounds = [[_ask(timer, register_timer.LIST) for timer in timers] for _visit in range(1 + VISITS)]
         visits = [mean(of_timer) for of_timer in zip(*rounds[1:], strict=True)]  # The first round loads the code.
         imports = [_ask(timer, register_timer.IMPORT) for timer in timers]
+        job = _ask(own, register_timer.JOB)
     figures = []
     for name, seconds in (("a list of 20,000 entries after an action", visits), ("importing 20,000 entries", imports)):
         what = f"Processor time of {name}: ratio over commit {commit}"
         note = f"{seconds[0]:.3f} s against {seconds[1]:.3f} s"
         figures.append(Figure(what, seconds[0] / seconds[1], "×", at_most=TARGET_RATIO, note=note))
-    return figures
+    return [*figures, Figure("Processor time of the job that adds the to-do items of 20,000 entries", job, "s")]
 
 
 @contextmanager
@@ -198,10 +201,11 @@ def _write_book() -> io.BytesIO:
 
 
 def _import(register: Register, file: io.BytesIO) -> Figure:
-    """Measure from the bytes of a street's workbook to the commit."""
+    """Measure from the bytes of a street's workbook to the commit, which the user of a page waits for."""
     sent = import_runs.SentFile("register", file, "bench.xlsx", {"register": register.code, "organization": STREET})
+    by = replace(actor(), channel=Channel.WEB)
     start = perf_counter()
-    run = import_runs.import_file(sent=sent, where=WholeTree(), by=actor(), fictional=True).run
+    run = import_runs.import_file(sent=sent, where=WholeTree(), by=by, fictional=True).run
     seconds = perf_counter() - start
     if run.added != IMPORTED:
         raise RuntimeError(f"{run.added} of {IMPORTED} entries were added: {run.refused[:3]} {run.questions[:3]}")

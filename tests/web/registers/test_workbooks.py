@@ -1,13 +1,20 @@
 """Workbooks in and out: what goes out comes back unchanged, and what is wrong in one is said."""
 
-import pytest
-from openpyxl import load_workbook
+from dataclasses import replace
 
+import pytest
+from django.urls import reverse
+from openpyxl import load_workbook
+from procrastinate.contrib.django.models import ProcrastinateJob
+
+from taizhang.config import jobs
+from taizhang.core.actor import Channel
 from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.registers.actions.effects import postponed_turns
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries
-from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.models import Entry, Turn
 from taizhang.kernel.tables.limits import MOST_ROWS
 from tests.domain.registers.offices import acting
 from tests.support.factories.entry_values import REST, fill_in
@@ -35,6 +42,36 @@ def test_the_next_file_brings_the_steps_that_were_taken_since(town, officer):
     assert Entry.objects.get().step == "planned"
     moved = offered(officer, "investment-projects", workbook(heads, ["产业园", "区重点", "2018-04-01"]), town.street)
     assert "2018年5月31日" in moved.refused[0]["message"]
+
+
+def test_a_large_import_through_a_page_leaves_the_turns_of_its_new_entries_to_a_job(town, officer, monkeypatch):
+    monkeypatch.setattr(postponed_turns, "FEWEST_ENTRIES", 2)
+    entry(register(), town.street, name="产业园", tier="district", investment=5)
+    notice = "待办事项将在几分钟内生成"
+
+    def apply(channel, *rows):
+        file = workbook(["项目名称", "项目级别", "招商签约日期"], *rows)
+        run = offered(officer, "investment-projects", file, town.street)
+        apply_in_transaction(run=run, where=WholeTree(), by=replace(SEED, channel=channel))
+        return reverse("imports_one", args=[run.pk])
+
+    def list_turns():
+        return dict(Turn.objects.filter(kind="step").values_list("entry__name", "code"))
+
+    old = ["产业园", "区重点", "2018-05-31"]
+    address = apply(Channel.WEB, old, ["甲", "区重点"], ["乙", "区重点"])
+    assert list_turns() == {"产业园": "planned"}
+    assert notice in officer.get(address).text
+    job = ProcrastinateJob.objects.get()
+    jobs.app.tasks[job.task_name](**job.args)
+    assert list_turns() == {"产业园": "planned", "甲": "signed", "乙": "signed"}
+
+    rows = [old, ["甲", "区重点"], ["乙", "区重点"]]
+    for channel, names in ((Channel.API, "丙丁"), (Channel.COMMAND, "戊己"), (Channel.WEB, "庚")):
+        rows += [[name, "区重点"] for name in names]
+        address = apply(channel, *rows)
+        assert len(list_turns()) == len(rows)
+        assert notice not in officer.get(address).text
 
 
 def test_a_step_that_the_office_above_confirms_is_not_imported_by_the_one_below(town, officer):

@@ -43,11 +43,19 @@ def update_all_turns(*, by: Actor) -> None:
 
 
 def update_turns_for_day(by: Actor) -> None:
-    """Recalculate the turns (who must act next) of all entries for a new day.
+    """Recalculate the turns (who must act next) of all entries for a new day."""
+    _update_and_note(Entry.objects.all(), by)
 
-    If any have changed, an audit entry is written, which makes cached lists expire.
-    """
-    if count := update_turns(Entry.objects.all(), by):
+
+@action
+def update_turns_of_register(*, code: str, by: Actor) -> None:
+    """Recalculate the turns (who must act next) of one register's entries. It is safe to repeat."""
+    _update_and_note(Entry.objects.of(code), by)
+
+
+def _update_and_note(entries: EntryQuerySet, by: Actor) -> None:
+    """Recalculate the turns of `entries`. If any have changed, write an audit entry, so that cached lists expire."""
+    if count := update_turns(entries, by):
         note(Note("registers.turns", None, by, details={"count": count}))
 
 

@@ -10,6 +10,7 @@ from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.domain.registers.actions.effects.postponed_turns import has_postponed_turns
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.domain.registers.imports.tables.new_columns import list_lacking
@@ -68,6 +69,8 @@ def describe_destination(request: PageRequest, run: ImportRun, tables: Sequence[
     is_draft = run.state == ImportState.PREVIEWED and run.answers.get(NEW)
     code = "" if is_draft else run.answers.get("register", "")
     register = find_version(code, request.today, ended=True) if code else None
+    if run.state == ImportState.APPLIED and has_postponed_turns(run):
+        return {"register": register, "awaits_turns": True}
     if run.state != ImportState.PREVIEWED or run.offered_by_id != request.account.person_id:
         return {"register": register} if register else {}
     definition = register.readable if register else None

@@ -16,6 +16,7 @@ from taizhang.core.statements import bind_keys
 from taizhang.core.tracking import Changes, find_handed_over, hand_over
 from taizhang.domain.orgs.waiting import READDRESS
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, update_duties
+from taizhang.domain.registers.actions.effects.postponed_turns import postpone_turns
 from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.calculation.states import BATCH, EntryState, load_states
 from taizhang.domain.registers.catalogue.versions import attach_versions, list_all_versions
@@ -39,13 +40,16 @@ CONTENT = attrgetter(*(field.attname for field in Turn._meta.concrete_fields if 
 
 
 def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> set[UUID]:
-    """Update the turns (who must act next) of all entries that an action changed, and return their ids."""
+    """Update the turns (who must act next) of all entries that an action changed, and return their ids.
+
+    A large import may leave those of its new entries to a job.
+    """
     on = notes[-1].by.on
     keys = {str(key) for key in (*_list_written(changes), *_list_readdressed(notes))}
     if Rollover._meta.db_table in changes:
         keys.update(map(str, Entry.objects.filter(opened_on__year__lt=on.year).values_list("pk", flat=True)))
     cached_state = find_handed_over(changes, *STATE_SOURCES)
-    for batch in _split(map(UUID, keys)):
+    for batch in _split(map(UUID, keys - postpone_turns(changes, notes))):
         _store(batch, _load(batch, on, cached_state if isinstance(cached_state, EntryState) else None), on)
     return set(map(UUID, keys))
 
