@@ -40,7 +40,9 @@ FIRST_SERIAL = 10_000
 LAST_SERIAL = 80_000
 EXCEL_ZERO = date(1899, 12, 30)
 BEFORE_NOON = ("凌晨", "清晨", "早上", "早晨", "上午", "am")
-AFTER_NOON = ("下午", "傍晚", "晚上", "晚", "pm")
+IN_THE_EVENING = ("傍晚", "晚上", "晚")
+EARLIEST_EVENING = 4  # In winter, dusk begins at about this hour after noon.
+AFTER_NOON = ("下午", *IN_THE_EVENING, "pm")
 NOON = "中午"
 TIME_FORM = re.compile(
     rf"({'|'.join((*BEFORE_NOON, NOON, *AFTER_NOON))})?"
@@ -244,6 +246,8 @@ def _to_24_hours(hour: int, part_of_day: str | None) -> int | None:
     if hour == 12:
         # Twelve is accepted only as noon. With a word for the morning or the evening, it may mean midnight.
         return hour if part_of_day in (NOON, "下午", "pm") else None
+    if part_of_day in IN_THE_EVENING and hour < EARLIEST_EVENING:
+        return None  # 晚上1点 is after midnight, so it may belong to the next day.
     # 中午1点 (“1 o'clock at midday”) is 13:00, whereas 中午11点 is 11:00.
     if (part_of_day in AFTER_NOON and hour < 12) or (part_of_day == NOON and hour < 3):
         return hour + 12
