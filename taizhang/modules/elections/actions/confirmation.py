@@ -37,7 +37,13 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import DistrictWord, PostKind
 from taizhang.domain.orgs.models import Organization, Person, Post
 from taizhang.domain.orgs.signals import tenures_ended
-from taizhang.domain.records.actions.records import find_showing_seal, revise_record, submit_record, withdraw_record
+from taizhang.domain.records.actions.records import (
+    find_showing_seal,
+    plan_revision,
+    revise_record,
+    submit_record,
+    withdraw_record,
+)
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record, undo_approvals
 from taizhang.domain.records.attendance import load_full_roll
 from taizhang.domain.records.entry import Absence, RecordEntry
@@ -191,7 +197,8 @@ def _save_record(earlier: Activity | None, entry: RecordEntry, by: Actor) -> Act
     """
     if earlier is None:
         return submit_record(entry=entry, by=by)
-    if find_showing_seal(earlier, entry.held_on) is None:
+    # The plan also finds the lock on a duty that the meeting makes up for, but it may refuse a day that is locked.
+    if find_showing_seal(earlier, entry.held_on) is None and plan_revision(earlier, entry, by).seal is None:
         return revise_record(entry=entry, from_source=True, by=by)
     if earlier.submission.state != State.WITHDRAWN:
         withdraw_record(activity=earlier, by=by)
