@@ -14,7 +14,7 @@ from taizhang.domain.assessments.scores import find_result_of_revision
 from taizhang.domain.assessments.waiting import is_outsider
 from taizhang.domain.cases.models import VerdictObjection
 from taizhang.domain.inspections.models import FindingObjection
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.reviews.objections import AWAITS_ANSWER
 from taizhang.web.decision_kinds import Decider
@@ -45,11 +45,16 @@ def find_own_scores(decider: Decider) -> list[UUID]:
 
 
 def select_to_verdicts(decider: Decider) -> QuerySet[Any, Any]:
-    """Select the open objections to second-look verdicts from organisations below the decider's office."""
+    """Select the open objections to second-look verdicts from organisations below the decider's office.
+
+    Those about the decider's own import are left out, because an importer may not change the verdict on it.
+    """
     end = end_of_day(decider.on)
     below = Placement.objects.under(decider.path).values("organization")
     was_open = AWAITS_ANSWER | Q(answered_at__gte=end) | Q(withdrawn_at__gte=end)
     objections = VerdictObjection.objects.filter(was_open, organization__in=below)
+    own_imports = ImportRun.objects.filter(pk=OuterRef("quarter_look__import_id"), offered_by_id=decider.person_id)
+    objections = objections.filter(~Exists(own_imports))
     return _keep_others(objections, decider).select_related("second_look__activity", "quarter_look")
 
 
