@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from itertools import islice
 from uuid import UUID
 
-from django.db.models import DateField, Q
+from django.db.models import DateField, F, Q
 from django.db.models.functions import Trunc
 
 from taizhang.core.actor import Actor
@@ -37,8 +37,17 @@ def needs_verdict() -> Q:
 
     A record matches if its meeting was held before the month of the import, or if the district office is its reviewer.
     """
-    is_of_earlier_month = Q(held_on__lt=Trunc("recorded_at", "month", output_field=DateField()))
-    return is_of_earlier_month | is_addressed_to_district()
+    return _is_of_earlier_month() | is_addressed_to_district()
+
+
+def is_left_to_district() -> Q:
+    """Build the condition that a lower office need not review a record, because the verdict on its import will."""
+    is_as_imported = Q(import_id__isnull=False, submission__submitted_at=F("recorded_at"))
+    return is_as_imported & _is_of_earlier_month() & ~is_addressed_to_district()
+
+
+def _is_of_earlier_month() -> Q:
+    return Q(held_on__lt=Trunc("recorded_at", "month", output_field=DateField()))
 
 
 def group_by_doubts(submission_ids: Iterable[UUID]) -> dict[Doubts, list[UUID]]:

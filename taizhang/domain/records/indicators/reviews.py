@@ -14,6 +14,7 @@ from taizhang.domain.indicators.definitions import Indicator, RowAggregate, Subj
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.indicators.spans import SelectByDay
 from taizhang.domain.indicators.unit import Unit
+from taizhang.domain.records.imports.reviewing import is_left_to_district
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.reviews.models import Submission
 
@@ -32,16 +33,22 @@ INDICATORS = (
     Indicator(
         "reviews.waiting",
         _("Received records not yet reviewed"),
-        _("Records of the period that await review, counted at the office that reviews them."),
+        _(
+            "Records of the period that await review, counted at the office that reviews them. "
+            "A lower office's import of earlier months is left out, because the district office decides on it."
+        ),
         RECORDS,
-        RowAggregate("waiting", lambda extent: Q(submission__in=Submission.objects.waiting_on(extent.on).values("pk"))),
+        RowAggregate("waiting", lambda extent: _is_owed(Submission.objects.waiting_on(extent.on))),
     ),
     Indicator(
         "reviews.late",
         _("Received records waiting for over a week"),
-        _("Records of the period that have awaited review for over a week, counted at the office that reviews them."),
+        _(
+            "Records of the period that have awaited review for over a week, counted at the office that reviews them. "
+            "A lower office's import of earlier months is left out, because the district office decides on it."
+        ),
         RECORDS,
-        RowAggregate("late", lambda extent: Q(submission__in=Submission.objects.late_on(extent.on).values("pk"))),
+        RowAggregate("late", lambda extent: _is_owed(Submission.objects.late_on(extent.on))),
     ),
 )
 
@@ -66,6 +73,11 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
         find_start=programme.find_records_start,
         is_local=True,
     )
+
+
+def _is_owed(submissions: QuerySet[Submission]) -> Q:
+    """Build the condition that a record is among `submissions`, and that its wait is its reviewer's fault."""
+    return Q(submission__in=submissions.values("pk")) & ~is_left_to_district()
 
 
 def _select_records(extent: Extent) -> QuerySet[Any]:

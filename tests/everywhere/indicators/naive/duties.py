@@ -103,7 +103,14 @@ def count_reviews(case, reviews):
         and reviews.get(record.submission_id) in ("submitted", "approved")
         and case.locate(record.submission.reviewer_id, record.held_on)
     ]
-    waiting = [key for key in received if reviews[key] == "submitted"]
+    left_to_district = {
+        record.submission_id
+        for record in Activity.objects.exclude(import_id=None).select_related("submission")
+        if record.held_on < localdate(record.recorded_at).replace(day=1)
+        and record.submission.submitted_at == record.recorded_at
+        and record.submission.reviewer.placements.exclude(parent=None).exists()
+    }
+    waiting = [key for key in received if reviews[key] == "submitted" and key not in left_to_district]
     late = [key for key in waiting if (case.on - submitted_on[key]).days > 7]
     return {"reviews.received": len(received), "reviews.waiting": len(waiting), "reviews.late": len(late)}
 
