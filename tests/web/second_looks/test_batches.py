@@ -27,6 +27,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Headcount, RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reports.actions.reports import approve_report, draft_report, sign_report
+from taizhang.domain.reports.figures import build_term_source
 from taizhang.domain.reviews.actions.transitions import reassign_reviewers
 from taizhang.domain.second_looks.actions.batches import BatchVerdict, judge_batch, withdraw_batch_verdict
 from taizhang.domain.second_looks.batches import list_waiting_batches
@@ -194,7 +195,8 @@ def test_a_verdict_on_a_published_quarter_leads_to_its_correction_which_the_circ
     assert float(shown(assessment.results.filter(organization=county.first).latest("revision").units)) == late
     assert "本文签发后" in office.get(report.get_absolute_url()).text
     withdrawal = colleague.post(f"/samples/verdicts/{QuarterLook.objects.first().pk}/withdrawal/", follow=True)
-    assert f'href="{address}?changes=1"' in withdrawal.text
+    assert "请先重新作出" in withdrawal.text and f'href="{address}?changes=1"' not in withdrawal.text
+    assert f'href="{address}?changes=1"' in answer(office, open_panel(office)[0], "on_time").text
 
 
 def test_opening_and_judging_an_import_ask_no_more_for_more_branches(county):
@@ -240,6 +242,9 @@ def test_the_countys_own_import_needs_one_colleague_and_no_township(county):
     assert Activity.objects.get(organization=county.second).doubt_answer == "原平台亦无议题"
     with refused("second-looks.own"):
         withdraw_batch_verdict(look=QuarterLook.objects.first(), by=now(county.district_officer))
+    look = QuarterLook.objects.get(organization=county.first)
+    browser_of(county.secretary).post(f"/samples/verdicts/{look.pk}/objection/", {"because": "次数有误"})
+    assert ["异议" in read_to_do(browser) for browser in (importer, colleague)] == [False, True]
     withdraw(colleague)
     assert Activity.objects.waiting().count() == 5
 
@@ -273,6 +278,8 @@ def test_a_townships_import_of_earlier_months_is_owed_only_while_it_is_accepted(
     run = take([meeting(召开日期="2018-02-12"), meeting(召开日期="2018-03-16")], now(county.street_officer))
     earlier = Duty.objects.filter(due_on__lt=Q2.first, waiver=None)
     program = program_of(county.district_officer)
+    counts = [build_term_source(f"reviews.{code}").value(TODAY, "/") for code in ("received", "waiting")]
+    assert counts == [2, 0]  # The township is not blamed for records that await the county's verdict.
     assert [row["id"] for row in program.get("second-looks/imports").json()["items"]] == [str(run.pk)]
     assert open_panel(browser_of(county.district_officer))[1] and not earlier.exists()
     given = program.post(f"imports/{run.pk}/verdict", {"id": new(), "verdict": "on_time"}).json()
