@@ -10,7 +10,7 @@ import django_stubs_ext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.config import environment
-from taizhang.config.data_folder import demo_day, demo_mode, find_data_folder, incomplete_demo_mark, load_key
+from taizhang.config.data_folder import demo_day, demo_mark, demo_mode, find_data_folder, incomplete_demo_mark, load_key
 from taizhang.config.installed_apps import LIBRARY_APPS, list_apps, list_modules
 from taizhang.config.outside_services import read_outside_services, read_wecom_domain_code
 from taizhang.config.postgres import database
@@ -23,6 +23,7 @@ HOME = find_data_folder()
 
 # The identity of the installation, and the hosts that it serves.
 DEMO = demo_mode(HOME)
+DEMO_MARK = demo_mark(HOME)
 INCOMPLETE_DEMO_MARK = incomplete_demo_mark(HOME)
 DEMO_PASSWORD = "Taizhang-2018"  # noqa: S105  # of all whom the demo offers; it serves loopback only
 TODAY = demo_day(HOME)  # None means the real day.

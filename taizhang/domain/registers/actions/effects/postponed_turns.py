@@ -29,7 +29,7 @@ def postpone_turns(changes: Changes, notes: Sequence[Note]) -> set[str]:
     entries = changes.get(Entry._meta.db_table)
     applied = next(filter(_is_import_through_page, notes), None)
     # A demo runs no jobs.
-    if entries is None or applied is None or applied.subject is None or settings.DEMO:
+    if entries is None or applied is None or applied.subject is None or settings.DEMO_MARK.exists():
         return set()
     added = entries.before.keys() - entries.earlier.keys()
     if len(added) < FEWEST_ENTRIES:
