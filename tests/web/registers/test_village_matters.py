@@ -14,7 +14,7 @@ from taizhang.domain.registers.actions.entries.entries import EntryInput, change
 from taizhang.domain.registers.actions.steps.submissions import StepInput, record_steps
 from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
 from taizhang.domain.registers.actions.versions.adoption import adopt_supplied_register
-from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.steps.meetings.choices import (
     RecordChoice,
     find_records,
@@ -132,6 +132,7 @@ def test_from_2026_an_assembly_decides_by_its_own_quorum_and_both_notices_last_1
     browser = browser_of(town.secretary)
     notice = download(browser, matter, "paper-resolution")
     assert words in notice and "由村民会议表决通过" in notice and "村民代表会议" not in notice
+    assert "第三十五条，公开时间" in notice and notice.count("公开时间") == 1
     result = download(browser, matter, "paper-result")
     assert "2026年5月25日至2026年6月8日" in result and "村民委员会（盖章）" in result
     assert "2026年5月25日至2026年6月8日" in download(browser, matter, "paper-record")
@@ -143,3 +144,5 @@ def test_from_2026_an_assembly_decides_by_its_own_quorum_and_both_notices_last_1
     with collect_doubts() as doubts:
         take_over_entries(register=Register.objects.get(code="village-matters", version=3), entries=[history], by=by)
     assert [doubt.code for doubt in doubts] == ["registers.unusual-order"]
+    notice = download(browser, Entry.objects.get(name="整修渠道"), "paper-resolution")
+    assert "2025年3月10日至2025年3月17日" in notice and "第三十五条" not in notice

@@ -92,7 +92,8 @@ papers:
       - "决议内容：{{proposal}}"
       - {text: "涉及金额{{amount}}元。", if: not empty(amount)}
       - {text: "会议对方案的修改：{{amendment}}", if: not empty(amendment)}
-      - "根据《中华人民共和国村民委员会组织法》第三十五条，公开时间为{{published.day}}至{{public_until}}。如有意见，请在此期间向村务监督委员会反映，联系电话：________。"
+      - {text: "根据《中华人民共和国村民委员会组织法》第三十五条，公开时间为{{published.day}}至{{public_until}}。如有意见，请在此期间向村务监督委员会反映，联系电话：________。", if: "day(published) >= 2026-01-01 and days(day(published), public_until) >= 14"}
+      - {text: "公开时间为{{published.day}}至{{public_until}}。如有意见，请在此期间向村务监督委员会反映，联系电话：________。", if: "not (day(published) >= 2026-01-01 and days(day(published), public_until) >= 14)"}
       - "村民委员会（盖章）：________"
     signature: "{{entry.office}}"
   result:
@@ -107,7 +108,8 @@ papers:
       - {text: "{{assembled.day}}，村民会议表决通过了“{{name}}”。现将实施结果公开如下，请予监督。", if: done(assembled)}
       - {text: "{{households.day}}，村民会议表决通过了“{{name}}”。现将实施结果公开如下，请予监督。", if: done(households)}
       - "实施结果：{{result}}"
-      - "根据《中华人民共和国村民委员会组织法》第三十五条，公开时间为{{reported.day}}至{{last}}。如有意见，请在此期间向村务监督委员会反映，联系电话：________。"
+      - {text: "根据《中华人民共和国村民委员会组织法》第三十五条，公开时间为{{reported.day}}至{{last}}。如有意见，请在此期间向村务监督委员会反映，联系电话：________。", if: day(reported) >= 2026-01-01}
+      - {text: "公开时间为{{reported.day}}至{{last}}。如有意见，请在此期间向村务监督委员会反映，联系电话：________。", if: not (day(reported) >= 2026-01-01)}
       - "村民委员会（盖章）：________"
     signature: "{{entry.office}}"
   record:
