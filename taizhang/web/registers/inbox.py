@@ -43,7 +43,7 @@ from taizhang.domain.registers.models import (
     TurnKind,
 )
 from taizhang.domain.registers.steps.owners import DISTINCT_NAME
-from taizhang.domain.registers.turns.filters import RETURNS, find_turns, is_due
+from taizhang.domain.registers.turns.filters import RETURNS, find_turns, is_due, lacks_taker
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.decisions import Act
 from taizhang.web.registers.lookups import REVEAL, VIEW, WRITE
@@ -197,6 +197,7 @@ def _annotate_single(turns: QuerySet[Turn], on: date) -> QuerySet[Any, Any]:
         version=F("version_id"),
         last_on=F("due_on"),
         is_awaited=F("is_handed_over"),
+        is_stranded=ExpressionWrapper(lacks_taker(on), output_field=BooleanField()),
         keeper=Subquery(keepers.exclude(organization=OuterRef("owner_id")).values(label=DISTINCT_NAME)[:1]),
     )
     return rows.order_by("-is_handed_over", "due_on", *TASK, "entry_id", "subject_id")

@@ -79,6 +79,7 @@ class SingleTask(Task):
     entry__year: int
     entry__serial: int
     keeper: str | None  # The name of the entry's organisation, or None if it is the user's own.
+    is_stranded: bool  # The user stands in for an organisation in which nobody can take the step.
     remark_zh: str
     remark_en: str
 
@@ -124,7 +125,8 @@ def describe_single(
         name = f"{title} {Entry(year=task.entry__year, serial=task.entry__serial).number}"
         title = ""
     heading = begin_with_verb(_name_verb(task, definition), name)
-    note = _join(title, task.keeper, _write_remark(task, is_sealed=is_sealed))
+    reason = gettext("Nobody there has an account for this step, so you may take it") if task.is_stranded else ""
+    note = _join(title, task.keeper, reason, _write_remark(task, is_sealed=is_sealed))
     line = ToDo(heading, note, _link_entry(task), ICON, _name_button(task, definition), has_verb=True)
     if task.kind in RETURNS:
         line = replace(line, section=Section.ALERT)

@@ -25,6 +25,7 @@ from tests.support.factories import access, orgs
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TASKS = """
@@ -193,13 +194,19 @@ def test_the_office_above_stands_in_while_nobody_can_take_a_reserved_step(cast):
         accounts = (cast.secretary, cast.street_officer, cast.district_officer)
         return [each for each in accounts if Entry.objects.filter(is_turn_of(each, DAY)).exists()]
 
+    def read_later(account):
+        return browser_of(account).get("/inbox/?view=later").text
+
     assert list_asked() == [cast.secretary]
+    page = read_later(cast.secretary)
+    assert "活动室" in page and "可由您代办" not in page
     with pytest.raises(Refused, match="is filled in by"):
         post()
 
     # The branch still has a recorder, for whom the step is not meant.
     Account.objects.filter(pk=cast.secretary.pk).update(is_active=False)
     assert list_asked()[-1:] == [cast.street_officer]
+    assert "可由您代办" in read_later(cast.street_officer)
     with attempt():
         assert post().confirmed
 

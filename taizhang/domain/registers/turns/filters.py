@@ -37,12 +37,12 @@ def find_turns(grants: Iterable[policy.HeldGrant], person_id: UUID, on: date) ->
     """
     is_returned = Q(kind__in=RETURNS)
     is_author = Q(author_id=person_id)
-    staff = Grant.objects.on(on).filter(role__in=POSTS, person__account__is_active=True)
+    staff = _select_staff(on)
     # In each condition the cheap tests come first, so that the database can skip the costly one.
     is_unstaffed = Q(kind__in=OWED) & Q(~Exists(staff.filter(organization=OuterRef("owner_id"))))
     reviewers = staff.filter(organization=OuterRef("owner_id"), role=Role.OFFICE).exclude(person=OuterRef("author_id"))
     lacks_reviewer = Q(kind__in=REVIEWS, author_id__isnull=False) & Q(~Exists(reviewers))
-    is_stranded = Q(kind=TurnKind.STEP, subject_id__isnull=False) & Q(~Exists(_select_takers(staff)))
+    is_stranded = lacks_taker(on)
     is_own = Q(pk=None)
     for grant in grants:
         is_reached = grant.part.condition()
@@ -60,6 +60,15 @@ def find_turns(grants: Iterable[policy.HeldGrant], person_id: UUID, on: date) ->
     # An office receives a member only if the receiving branch has no secretary with an account.
     turns = turns.exclude(Q(kind=TurnKind.RECEIVE) & Exists(receivers))
     return turns.filter(is_own, Q(kind__in=(*RETURNS, *OWED)) | ~is_author, Q(starts_on=None) | Q(starts_on__lte=on))
+
+
+def lacks_taker(on: date) -> Q:
+    """Build the condition that a `Turn` is a step reserved for an organisation in which nobody can take it."""
+    return Q(kind=TurnKind.STEP, subject_id__isnull=False) & Q(~Exists(_select_takers(_select_staff(on))))
+
+
+def _select_staff(on: date) -> QuerySet[Grant]:
+    return Grant.objects.on(on).filter(role__in=POSTS, person__account__is_active=True)
 
 
 def _select_takers(staff: QuerySet[Grant]) -> QuerySet[Grant]:
