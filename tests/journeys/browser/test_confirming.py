@@ -179,6 +179,7 @@ def test_one_applicant_is_refused_and_the_probation_of_another_is_extended(
     photograph("applicant-extended")
     press(screen, "通过")
     visit(screen, live, extended, district.secretary)
+    take(screen, "征求意见和支委会审查", today)
     take(screen, "支部大会讨论转正", today, "支部大会决议第4号", **count_votes("confirmed"))
     expect(screen.get_by_role("alert")).to_contain_text("2020年12月20日")
     assert Entry.objects.get(pk=refused.pk).step == "refused"
