@@ -83,6 +83,16 @@ def test_a_district_without_schemes_says_so(town, officer):
     assert "尚未发布考核办法" in read(officer, "/settings/?view=schemes")
 
 
+def test_a_default_scheme_is_offered_until_unrecorded_attendance_costs_points(town, officer):
+    supplied = (schemes.FOLDER / "default-quarter.yaml").read_text()
+    offered = []
+    for version, text in enumerate((supplied.replace("attendance:stated", "attendance"), supplied), 1):
+        content = {**yaml.safe_load(text), "version": version, "valid_from": f"{2017 + version}-01-01"}
+        publish_scheme(scheme_file=from_content(content), by=schemes.OFFICER)
+        offered.append("通用考核办法有新版本" in read(officer, "/settings/?view=schemes"))
+    assert offered == [True, False]
+
+
 def test_where_no_scheme_is_published_one_begins_with_what_ships(signed_in):
     client = signed_in("district_officer")
     assert 'href="/schemes/shipped/"' in client.get("/settings/?view=schemes").content.decode()

@@ -28,6 +28,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring.scheme import EXPECTED_ROLLS
 from taizhang.packs import SCHEMES
 from taizhang.web.assessments.schemes import content as outline
 from taizhang.web.assessments.schemes import labels
@@ -125,13 +126,19 @@ def scheme_list(request: PageRequest) -> HttpResponseBase:
 def _list_newer_defaults() -> list["ShippedScheme"]:
     """List the shipped default schemes to offer as upgrades.
 
-    A default scheme is offered if the latest version published under its code does not yet reward recording duties on
-    time.
+    A default scheme is offered if the latest version published under its code is outdated.
     """
     latest = {series[0].code: series[0] for series in list_series()}
     defaults = (shipped for shipped in list_shipped_schemes() if shipped.name.startswith(DEFAULT_PREFIX))
     used = ((shipped, latest[shipped.content["scheme"]]) for shipped in defaults if shipped.content["scheme"] in latest)
-    return [shipped for shipped, version in used if not load_scheme_file(version).scheme.rewards_timely_records]
+    return [shipped for shipped, version in used if _is_outdated(version)]
+
+
+def _is_outdated(version: SchemeVersion) -> bool:
+    """Check whether a scheme ignores late recording, or lets a branch gain by recording no attendance."""
+    scheme = load_scheme_file(version).scheme
+    has_loophole = "attendance" in scheme.measures and EXPECTED_ROLLS not in scheme.measures
+    return has_loophole or not scheme.rewards_timely_records
 
 
 def _scheme_table(on: date) -> Table:
