@@ -153,6 +153,19 @@ def test_a_busy_server_never_leaves_the_roll_of_another_day_or_kind(district, li
     phone.wait_for_selector(".tz-states")
     assert Activity.objects.get().topics == ["研究发展党员"]
 
+    # The server has no draft, so after a reload it draws the committee's roll again.
+    phone.route("**/drafts/**", lambda route: route.fulfill(status=503))
+    phone.goto(f"{live}/records/new/?institution=L02")
+    phone.get_by_label("议题", exact=True).fill("学习党章")
+    for code in ("L02", "L05"):
+        phone.locator(f"[name=institutions][value={code}]").dispatch_event("click")
+    go_on(phone, "roll")
+    phone.locator("#roll").get_by_text(district.member.person.name).click()
+    phone.reload()
+    expect(phone.locator(f"#absent-{district.member.person_id}")).to_be_checked()
+    go_on(phone, "answers")
+    expect(phone.locator("[data-answers]")).to_contain_text(f"请假：{district.member.person.name}")
+
 
 def test_a_draft_is_sent_every_half_minute_and_on_leaving(form):
     form.fill("[name=topics]", "第一")

@@ -174,7 +174,7 @@ function restore(key, form) {
     else if (values.length) field.value = values[[...form.elements].filter((one) => one.name === field.name).indexOf(field)] ?? values[0];
   }
   reportLostFiles(form, kept.files);
-  form.dataset.restored = ""; // for a script that starts after this one
+  form.dataset.restored = JSON.stringify(kept.entries); // for a script that starts after this one, or adds inputs
   form.dispatchEvent(new CustomEvent("draft:restored", { bubbles: true }));
   return true;
 }

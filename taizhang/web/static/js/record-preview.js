@@ -9,7 +9,7 @@ export class Preview {
     this.element = form.querySelector("#preview");
     this.answered = null;
     this.request = null;
-    this.drawnRoll = this.describeRoll("defaultChecked", "defaultValue"); // A restored draft does not change the roll.
+    this.drawnRoll = this.describeRoll("defaultChecked", "defaultValue"); // The server's values, whatever a draft restores.
     // The form is then submitted only after a new answer. The browser's page of errors would lose the chosen files.
     window.addEventListener("offline", () => (this.answered = null));
   }
@@ -58,6 +58,17 @@ export class Preview {
     const kinds = boxes.some((box) => "ownRoll" in box.dataset) ? boxes.map((box) => box.value) : [];
     const { held_on: day, update_roll: update } = this.form.elements;
     return [day[value], Boolean(update?.[checked]), ...kinds].join();
+  }
+
+  // A draft from the browser may need another roll than the page has. Its marks wait for that roll in hidden inputs.
+  discardRoll() {
+    const roll = this.form.querySelector("#roll");
+    const key = this.form.elements.roll_key;
+    key.value = "";
+    this.drawnRoll = null;
+    roll.replaceChildren(key);
+    const marks = JSON.parse(this.form.dataset.restored).filter(([name]) => !this.form.elements[name]);
+    roll.append(...marks.map(([name, value]) => Object.assign(document.createElement("input"), { type: "hidden", name, value })));
   }
 
   send() {

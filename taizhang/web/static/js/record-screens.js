@@ -41,7 +41,7 @@ class Screens {
 
   start() {
     this.listen();
-    if ("restored" in this.form.dataset) this.preview.forgetAllNotes();
+    if ("restored" in this.form.dataset) this.adoptDraft();
     if (this.isChanging) this.acceptWarnings();
     const earlier = history.state?.record;
     const wanted = this.findStart();
@@ -51,6 +51,14 @@ class Screens {
     } else if (wanted) this.reveal(wanted, { isNewEntry: false });
     else this.open(this.isChanging ? "answers" : this.kinds.length ? "content" : "kinds", { isNewEntry: false });
     if (this.screen === "answers") this.refreshAnswers();
+  }
+
+  // The browser's draft is newer than the one from which the server drew the page.
+  adoptDraft() {
+    this.preview.forgetAllNotes();
+    if (!this.preview.isRollOutdated) return;
+    this.preview.discardRoll();
+    this.waitForPreview();
   }
 
   findStart() {
@@ -74,7 +82,7 @@ class Screens {
     form.addEventListener("input", ({ target }) => this.preview.forgetNotes(target.closest("[data-part]")));
     form.addEventListener("change", ({ target }) => this.followChange(target));
     form.addEventListener("draft:restored", () => {
-      this.preview.forgetAllNotes();
+      this.adoptDraft();
       this.foldEmptyParts();
       this.draw();
       if (this.screen === "answers") this.refreshAnswers();
