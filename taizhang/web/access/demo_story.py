@@ -29,7 +29,7 @@ STEPS = (
     StoryStep(
         Role.SECRETARY,
         _("The secretary records a meeting"),
-        _("Record the committee meeting that is due today, with a topic such as “Visit the members in hardship”."),
+        _("Press “Record” beside the committee meeting for May. Enter a topic such as “Visit members in hardship”."),
         "/",
         demo_outcomes.find_recording,
         demo_skipping.record_meeting,

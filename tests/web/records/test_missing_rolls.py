@@ -48,7 +48,7 @@ def test_the_page_of_a_record_names_its_source_and_the_day_that_counts(town):
     for text in (SOURCE, f"imported by {town.secretary.person.name}", "欧阳外请", "does not count for deadlines"):
         assert text in page
     assert "Attendance was not recorded" in page
-    assert "Everyone present" not in page
+    assert "Those present" not in page
     Activity.objects.filter(title="未记录").update(completed_at=datetime(2018, 5, 2, tzinfo=UTC))
     assert "This day counts as the day of recording." in read_record(town.street_officer, "未记录")
     assert "left out of the attendance rate" in read_record(town.secretary, "仅实到")
