@@ -156,6 +156,7 @@ def test_a_busy_server_never_leaves_the_roll_of_another_day_or_kind(district, li
     # The server has no draft, so after a reload it draws the committee's roll again.
     phone.route("**/drafts/**", lambda route: route.fulfill(status=503))
     phone.goto(f"{live}/records/new/?institution=L02")
+    phone.get_by_label("活动日期").fill("2018-05-10")
     phone.get_by_label("议题", exact=True).fill("学习党章")
     for code in ("L02", "L05"):
         phone.locator(f"[name=institutions][value={code}]").dispatch_event("click")
@@ -163,8 +164,18 @@ def test_a_busy_server_never_leaves_the_roll_of_another_day_or_kind(district, li
     phone.locator("#roll").get_by_text(district.member.person.name).click()
     phone.reload()
     expect(phone.locator(f"#absent-{district.member.person_id}")).to_be_checked()
+    for count in (0, 1):  # The member is not on the committee's roll, and comes back with the mark.
+        phone.go_back()
+        for code in ("L02", "L05"):
+            phone.locator(f"[name=institutions][value={code}]").dispatch_event("click")
+        go_on(phone, "roll")
+        expect(phone.locator(f"#absent-{district.member.person_id}:checked")).to_have_count(count)
     go_on(phone, "answers")
     expect(phone.locator("[data-answers]")).to_contain_text(f"请假：{district.member.person.name}")
+    phone.locator("[name=institutions][value=L05]").dispatch_event("click")
+    phone.locator("[name=institutions][value=L02]").dispatch_event("click")
+    phone.get_by_role("button", name="提交审核").click()
+    expect(phone.get_by_text("应到名单有变化")).to_be_visible()
 
 
 def test_a_draft_is_sent_every_half_minute_and_on_leaving(form):

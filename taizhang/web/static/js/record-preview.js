@@ -1,5 +1,7 @@
 // Asks the server what follows from the record form, but only if the answer can differ from the last one.
 // The answer brings the notes of all parts, and another roll if the day or the kinds ask for one.
+import { Marks } from "./record-marks.js";
+
 const ALWAYS_IGNORED = /^(csrfmiddlewaretoken|roll_key|listed|seen|shown|draft-shown|because|files)$/;
 const WITHOUT_EFFECT = /^(title|place|lecturer|theme|chair|absent|came)$|^(why|reason)-/;
 
@@ -9,6 +11,7 @@ export class Preview {
     this.element = form.querySelector("#preview");
     this.answered = null;
     this.request = null;
+    this.marks = new Marks(form);
     this.drawnRoll = this.describeRoll("defaultChecked", "defaultValue"); // The server's values, whatever a draft restores.
     // The form is then submitted only after a new answer. The browser's page of errors would lose the chosen files.
     window.addEventListener("offline", () => (this.answered = null));
@@ -37,7 +40,10 @@ export class Preview {
     if (this.isCurrent) return true;
     const asked = this.describeInput();
     let isUnchanged = true;
-    const compare = () => (isUnchanged = asked === this.describeInput());
+    const compare = () => {
+      isUnchanged = asked === this.describeInput();
+      this.marks.remember();
+    };
     this.element.addEventListener("htmx:beforeOnLoad", compare, { once: true });
     const roll = this.describeRoll();
     // A preview gives way to pages on a busy server, unless the user waits for the roll that it brings.
@@ -46,7 +52,10 @@ export class Preview {
     const isAnswered = await this.request;
     this.request = null;
     this.element.removeEventListener("htmx:beforeOnLoad", compare);
-    if (isAnswered && !this.hasFailed) this.drawnRoll = roll;
+    if (isAnswered && !this.hasFailed) {
+      this.drawnRoll = roll;
+      if (this.marks.restore()) isUnchanged = false;
+    }
     // The answer itself may add inputs, such as the lists of another roll.
     this.answered = isAnswered && isUnchanged && !this.hasFailed ? this.describeInput() : null;
     return isAnswered;

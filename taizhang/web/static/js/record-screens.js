@@ -188,7 +188,9 @@ class Screens {
     }
     if (!this.hasSeenRoll) {
       this.preview.forgetNotes(this.form.querySelector("[data-part=roll]")); // Nobody has been asked about it yet.
+      const wasSubmitting = this.screen === "answers";
       this.open("roll");
+      this.form.querySelector("[data-other-roll]").hidden = !wasSubmitting;
       return true;
     }
     const unasked = this.listNeededParts().find((part) => part.dataset.askedOn === "more" && !this.seenParts.has(part));
@@ -258,6 +260,7 @@ class Screens {
   open(screen, { isNewEntry = true } = {}) {
     const isFirst = this.screen === "";
     if (!isFirst) this.page.querySelector("[data-errors]")?.remove();
+    this.form.querySelector("[data-other-roll]").hidden = true;
     const depth = (history.state?.record?.depth ?? 0) + Number(isNewEntry);
     const state = { ...history.state, record: { screen, depth, seenRoll: this.seenRoll } };
     history[isNewEntry ? "pushState" : "replaceState"](state, "");
