@@ -96,7 +96,7 @@ def find_filled_form(stage: Stage) -> Outcome | None:
     upload = find_uploads(build_actor(stage.clerk)).filter(file_name__startswith=title).first()
     if upload is None:
         return None
-    sentence = gettext("A blank Excel form was uploaded. Taizhang fills it from the records, in its own layout.")
+    sentence = gettext("A blank Excel form was uploaded. Taizhang fills it from the records, and keeps its layout.")
     return Outcome(sentence, reverse("filling:form", args=[upload.pk]), has_sheet=True)
 
 
