@@ -108,7 +108,8 @@ def compare_with_commit(kept: Path, commit: str) -> list[Figure]:
         what = f"Processor time of {name}: ratio over commit {commit}"
         note = f"{seconds[0]:.3f} s against {seconds[1]:.3f} s"
         figures.append(Figure(what, seconds[0] / seconds[1], "×", at_most=TARGET_RATIO, note=note))
-    return [*figures, Figure("Processor time of the job that adds the to-do items of 20,000 entries", job, "s")]
+    what = "Processor time of the job that adds the to-do items of 20,000 entries"
+    return [*figures, Figure(what, job, "s", is_published=True)]
 
 
 @contextmanager

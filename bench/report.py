@@ -134,8 +134,9 @@ SECTIONS = {
         "Registers",
         "A register is a table that a district defines itself. This one holds 100,000 investment projects with a "
         "million log rows that record their progress. Each page is opened 20 times, each time after an unrelated "
-        "action. The import runs once, from an Excel workbook, and includes the to-do items of the new entries. The "
-        "ratios are those of the processor time of the program and the database, with 20,000 entries.",
+        "action. The import runs once, from an Excel workbook, and ends when its page would report it as done. A job "
+        "then adds the to-do items, which commit d30b73a4 added during the import. The ratios are those of the "
+        "processor time of the program and the database, with 20,000 entries.",
     ),
     "applicants": Section(
         "Importing applicants",
