@@ -11,7 +11,8 @@ from taizhang.domain.assignments.models import Assignment, WatchedRow
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import calculate_lights_of, find_open_duties
-from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
+from taizhang.domain.inspections.findings.actions.findings import return_rectification, withdraw_finding
+from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
 from taizhang.domain.orgs.actions.admissions import admit_person
 from taizhang.domain.orgs.actions.memberships import confirm_member
 from taizhang.domain.orgs.actions.organizations import update_description
@@ -96,6 +97,15 @@ def test_a_street_cannot_end_the_districts_demand_by_dropping_its_rows(town, set
         assert attempt(withdraw_finding, finding=finding, **values) == outcome
     by = actor(town.street_officer, NOW)
     assert attempt(waive_duty, duty=theme_day(town.second), because="整体外出", by=by) == ACCEPTED
+
+
+def test_a_demand_about_a_finding_comes_back_when_its_rectification_is_returned(town):
+    finding = inspections.finding(inspections.visited(town.first))
+    given = demand(town.district, "findings", [finding])
+    submit_rectification(finding=inspections.undertaken(finding), words="已全部补记", by=SEED)
+    assert not list_owing(given)
+    return_rectification(finding=finding, because="仍有缺漏", by=SEED)
+    assert list_owing(given) == {town.street}
 
 
 def test_a_probation_is_dealt_with_by_the_confirmation(town):

@@ -270,6 +270,15 @@ def test_a_branch_is_told_and_its_upheld_objection_brings_back_only_its_own_reco
     panel, figures = open_panel(office)
     assert list(figures) == ["汇金社区第一支部"]
     answer(office, panel, "on_time")
+
+    # An upheld objection to the withdrawal of a verdict puts that verdict back in force.
+    in_force = QuarterLook.objects.filter(organization=county.first, withdrawn_at=None)
+    look = in_force.get()
+    office.post(f"/samples/verdicts/{look.pk}/withdrawal/")
+    assert not in_force.exists()
+    secretary.post(f"/samples/verdicts/{look.pk}/objection/", {"because": "原结论无误"})
+    office.post(f"{look.objections.get().get_absolute_url()}answer/", {"verdict": "upheld", "because": "维持原结论"})
+    assert (in_force.get().answer, read_outcomes(county.first)) == (BatchAnswer.ON_TIME, ["excused"] * 2)
     undo_import(run=run, by=actor(county.district_officer, QuarterLook.objects.last().at + timedelta(minutes=1)))
     assert not Duty.objects.filter(judgements__isnull=False, judgements__ended_at=None).exists()
 
