@@ -43,7 +43,7 @@ def serve() -> None:
             add_unrelated_member()
             seconds = _measure(open_list)
         elif line.strip() == JOB:
-            seconds = _measure(import_module("taizhang.config.jobs").store_imported_turns, "", register.code)
+            seconds = _measure(_run_queued_job)
         else:
             book = benchmark._write_book()
             seconds = _measure(benchmark._import, register, book)
@@ -59,6 +59,16 @@ def add_unrelated_member() -> None:
 
     branch = Organization.objects.get(code="410103001-000")
     register_people(entries=[PersonEntry("何新来", branch)], by=actor())
+
+
+def _run_queued_job() -> None:
+    """Run the job that the import has queued, as the scheduler would."""
+    from procrastinate.contrib.django.models import ProcrastinateJob
+
+    from taizhang.config import jobs
+
+    job = ProcrastinateJob.objects.get(task_name=jobs.store_imported_turns.name)
+    jobs.store_imported_turns(**job.args)
 
 
 def _measure(work: Callable[..., object], *arguments: object) -> float:

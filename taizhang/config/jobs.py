@@ -35,7 +35,7 @@ from taizhang.domain.records.actions.facts import update_all_duties_from_facts
 from taizhang.domain.records.actions.issuing import issue_due_months
 from taizhang.domain.records.evidence.store import clear_abandoned
 from taizhang.domain.registers.actions.effects import postponed_turns
-from taizhang.domain.registers.actions.upkeep import refresh_registers, update_turns_of_register
+from taizhang.domain.registers.actions.upkeep import add_postponed_turns, refresh_registers
 from taizhang.domain.years.actions import announce_year_end
 from taizhang.web.notices.digests import list_digest_sources
 from taizhang.web.ui.clock import now
@@ -213,9 +213,9 @@ async def clear_jobs(context: JobContext, timestamp: int) -> None:
 
 
 @app.task(name=postponed_turns.JOB, retry=RETRY)
-def store_imported_turns(run: str, register: str) -> None:
-    """Add the to-do items of a large import into `register`. The import `run` queues this job, not the clock."""
-    update_turns_of_register(code=register, by=system_actor(now(), Channel.JOB))
+def store_imported_turns(run: str, added_at: str) -> None:
+    """Add the to-do items of a large import of entries. The import `run` queues this job, not the clock."""
+    add_postponed_turns(added_at=datetime.fromisoformat(added_at), by=system_actor(now(), Channel.JOB))
     log.info("to-do items of the import %s are stored", run)
 
 

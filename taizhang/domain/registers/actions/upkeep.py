@@ -1,5 +1,7 @@
 """Update the entries of registers after a change of the date, the organisation tree or the holidays."""
 
+from datetime import datetime
+
 from django.db.models import Q
 
 from taizhang.core.actions import Note, action, note
@@ -9,7 +11,7 @@ from taizhang.domain.orgs.waiting import find_ended
 from taizhang.domain.registers.actions.effects.deadlines import update_deadlines
 from taizhang.domain.registers.actions.effects.names import rename_entries
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
-from taizhang.domain.registers.actions.effects.turns import update_turns
+from taizhang.domain.registers.actions.effects.turns import store_turns, update_turns
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register, Turn
@@ -43,19 +45,21 @@ def update_all_turns(*, by: Actor) -> None:
 
 
 def update_turns_for_day(by: Actor) -> None:
-    """Recalculate the turns (who must act next) of all entries for a new day."""
-    _update_and_note(Entry.objects.all(), by)
+    """Recalculate the turns (who must act next) of all entries for a new day.
+
+    If any have changed, an audit entry is written, which makes cached lists expire.
+    """
+    if count := update_turns(Entry.objects.all(), by):
+        note(Note("registers.turns", None, by, details={"count": count}))
 
 
 @action
-def update_turns_of_register(*, code: str, by: Actor) -> None:
-    """Recalculate the turns (who must act next) of one register's entries. It is safe to repeat."""
-    _update_and_note(Entry.objects.of(code), by)
+def add_postponed_turns(*, added_at: datetime, by: Actor) -> None:
+    """Store the turns (who must act next) of the entries that an import added at `added_at`.
 
-
-def _update_and_note(entries: EntryQuerySet, by: Actor) -> None:
-    """Recalculate the turns of `entries`. If any have changed, write an audit entry, so that cached lists expire."""
-    if count := update_turns(entries, by):
+    It is safe to repeat. Its audit entry makes cached lists expire.
+    """
+    if count := store_turns(Entry.objects.filter(added_at=added_at), by.on):
         note(Note("registers.turns", None, by, details={"count": count}))
 
 

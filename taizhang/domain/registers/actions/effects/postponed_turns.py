@@ -34,7 +34,7 @@ def postpone_turns(changes: Changes, notes: Sequence[Note]) -> set[str]:
     added = entries.before.keys() - entries.earlier.keys()
     if len(added) < FEWEST_ENTRIES:
         return set()
-    app.configure_task(JOB).defer(run=str(applied.subject.pk), register=applied.details["register"])
+    app.configure_task(JOB).defer(run=str(applied.subject.pk), added_at=applied.by.at.isoformat())
     return added
 
 

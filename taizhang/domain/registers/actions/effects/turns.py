@@ -74,14 +74,25 @@ def update_turns(entries: EntryQuerySet, by: Actor) -> int:
         stored = _identify(Turn.objects.filter(entry__in=batch))
         calculated = _identify(calculate_turns(_load(batch, by.on), by.on))
         if outdated := {content[0] for content in stored ^ calculated}:
-            # Skip locked entries, because the action that is changing them will update their turns.
-            free = Entry.objects.filter(pk__in=outdated).select_for_update(no_key=True, skip_locked=True)
-            keys = list(free.values_list("pk", flat=True))
+            keys = _lock_free(Entry.objects.filter(pk__in=outdated))
             states = _load(keys, by.on)
             _store(keys, states, by.on)
             update_duties(states, by)
             count += len(keys)
     return count
+
+
+def store_turns(entries: EntryQuerySet, on: date) -> int:
+    """Calculate and store the turns (who must act next) of `entries`, and return the number of these entries."""
+    keys = _lock_free(entries)
+    for batch in _split(keys):
+        _store(batch, _load(batch, on), on)
+    return len(keys)
+
+
+def _lock_free(entries: EntryQuerySet) -> list[UUID]:
+    """Lock `entries` and return their ids, except those that another action is changing, which updates their turns."""
+    return list(entries.select_for_update(no_key=True, skip_locked=True).values_list("pk", flat=True))
 
 
 def _list_written(changes: Changes) -> Iterator[UUID | str]:
