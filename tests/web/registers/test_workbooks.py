@@ -44,7 +44,8 @@ def test_the_next_file_brings_the_steps_that_were_taken_since(town, officer):
     assert "2018年5月31日" in moved.refused[0]["message"]
 
 
-def test_a_large_import_through_a_page_leaves_the_turns_of_its_new_entries_to_a_job(town, officer, monkeypatch):
+def test_a_large_page_import_leaves_the_turns_of_new_entries_to_a_job(town, officer, monkeypatch, settings, tmp_path):
+    settings.DEMO_MARK = tmp_path / "demo"
     monkeypatch.setattr(postponed_turns, "FEWEST_ENTRIES", 2)
     entry(register(), town.street, name="产业园", tier="district", investment=5)
     notice = "待办事项将在几分钟内生成"
@@ -72,6 +73,10 @@ def test_a_large_import_through_a_page_leaves_the_turns_of_its_new_entries_to_a_
         address = apply(channel, *rows)
         assert len(list_turns()) == len(rows)
         assert notice not in officer.get(address).text
+
+    settings.DEMO_MARK.touch()  # A demo runs no jobs.
+    apply(Channel.WEB, *rows, ["辛", "区重点"], ["壬", "区重点"])
+    assert len(list_turns()) == len(rows) + 2
 
 
 def test_a_step_that_the_office_above_confirms_is_not_imported_by_the_one_below(town, officer):
