@@ -165,6 +165,8 @@ def test_a_busy_server_never_leaves_the_roll_of_another_day_or_kind(district, li
     phone.reload()
     expect(phone.locator(f"#absent-{district.member.person_id}")).to_be_checked()
     for count in (0, 1):  # The member is not on the committee's roll, and comes back with the mark.
+        phone.reload()
+        expect(phone.locator("#roll [name=absent]").first).to_be_attached()
         phone.go_back()
         for code in ("L02", "L05"):
             phone.locator(f"[name=institutions][value={code}]").dispatch_event("click")

@@ -1,5 +1,5 @@
-// Remembers the marks on every roll that the record form has shown.
-// Somebody who is not on the roll of another day or kind then has the same marks on coming back.
+// Keeps the marks of people who are not on the roll that the record form shows at present.
+// They have the same marks when they come back with another day or kind, even after a reload.
 const INPUTS = "#roll input:not([type=hidden], [type=search])";
 
 const isChoice = ({ type }) => type === "checkbox" || type === "radio";
@@ -9,19 +9,33 @@ const nameState = (input) => (isChoice(input) ? "checked" : "value");
 export class Marks {
   constructor(form) {
     this.form = form;
-    this.states = new Map();
+    this.key = `draft:marks:${form.querySelector("[name=id]").value}`; // start.js deletes it like every other draft.
+    this.hidden = new Map(this.load());
+    this.shown = new Map();
+    document.addEventListener("submit", ({ target, submitter, defaultPrevented }) => {
+      if (target === form && submitter?.matches("[data-file]") && !defaultPrevented) this.save([]);
+    });
   }
 
+  // Call this before the roll may be replaced.
   remember() {
-    for (const input of this.listInputs()) this.states.set(identify(input), input[nameState(input)]);
+    this.shown = new Map(this.listInputs().map((input) => [identify(input), input[nameState(input)]]));
   }
 
-  // Returns whether any input has changed.
+  // Call this afterwards. It returns whether any input has changed.
   restore() {
-    const known = this.listInputs().filter((input) => this.states.has(identify(input)));
-    const changed = known.filter((input) => input[nameState(input)] !== this.states.get(identify(input)));
-    for (const input of changed) input[nameState(input)] = this.states.get(identify(input));
-    if (!changed.length) return false;
+    const states = new Map([...this.hidden, ...this.shown]);
+    let hasChanged = false;
+    for (const input of this.listInputs()) {
+      const state = states.get(identify(input));
+      states.delete(identify(input));
+      if (state === undefined || state === input[nameState(input)]) continue;
+      input[nameState(input)] = state;
+      hasChanged = true;
+    }
+    this.hidden = new Map([...states].filter(([, state]) => state));
+    this.save([...this.hidden]);
+    if (!hasChanged) return false;
     document.dispatchEvent(new CustomEvent("roll:ask"));
     this.form.dispatchEvent(new Event("input")); // The draft is saved again.
     return true;
@@ -29,5 +43,23 @@ export class Marks {
 
   listInputs() {
     return [...this.form.querySelectorAll(INPUTS)].filter(({ name }) => name);
+  }
+
+  load() {
+    try {
+      return JSON.parse(localStorage.getItem(this.key))?.marks ?? [];
+    } catch {
+      return [];
+    }
+  }
+
+  save(marks) {
+    const kept = { at: Date.now(), account: document.body.dataset.account, marks };
+    try {
+      if (marks.length) localStorage.setItem(this.key, JSON.stringify(kept));
+      else localStorage.removeItem(this.key);
+    } catch {
+      // The store is full or forbidden. The marks then last until the page is left.
+    }
   }
 }
