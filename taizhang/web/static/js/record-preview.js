@@ -1,17 +1,15 @@
 // Asks the server what follows from the record form, but only if the answer can differ from the last one.
 // The answer brings the notes of all parts, and another roll if the day or the kinds ask for one.
-import { Marks } from "./record-marks.js";
-
 const ALWAYS_IGNORED = /^(csrfmiddlewaretoken|roll_key|listed|seen|shown|draft-shown|because|files)$/;
 const WITHOUT_EFFECT = /^(title|place|lecturer|theme|chair|absent|came)$|^(why|reason)-/;
 
 export class Preview {
-  constructor(form) {
+  constructor(form, marks) {
     this.form = form;
     this.element = form.querySelector("#preview");
     this.answered = null;
     this.request = null;
-    this.marks = new Marks(form);
+    this.marks = marks;
     this.drawnRoll = this.describeRoll("defaultChecked", "defaultValue"); // The server's values, whatever a draft restores.
     // The form is then submitted only after a new answer. The browser's page of errors would lose the chosen files.
     window.addEventListener("offline", () => (this.answered = null));

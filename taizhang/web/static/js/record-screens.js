@@ -1,6 +1,7 @@
 // Shows the record form one screen at a time: the day and content, the roll, and the answers, where alone it can be
 // submitted. The kinds come first if none is known, and further details are a side screen of the answers.
 import { isFilled, showAnswers } from "./record-answers.js";
+import { Marks } from "./record-marks.js";
 import { Preview } from "./record-preview.js";
 
 const STEPS = ["content", "roll", "answers"];
@@ -15,7 +16,7 @@ class Screens {
   constructor(form) {
     this.form = form;
     this.page = form.parentElement;
-    this.preview = new Preview(form);
+    this.preview = new Preview(form, new Marks(form));
     this.next = form.querySelector("[data-next]");
     this.submit = form.querySelector("[data-file]");
     this.screen = "";
