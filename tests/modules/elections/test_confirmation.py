@@ -22,6 +22,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from taizhang.modules.elections.actions import confirmation, preparation, voting
 from taizhang.modules.elections.members import find_committee_posts
+from tests.domain.records.helpers import store_seal
 from tests.domain.refusals import refused
 from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene, find_refusal
@@ -146,6 +147,20 @@ def test_a_result_that_is_returned_after_a_lock_is_corrected_in_a_new_record():
     assert list(records.exclude(submission__state="withdrawn")) == [(record.pk, time(14))]
     for row in (earlier, record):
         assert browser.get(reverse("records:file", args=[row.pk, row.evidence.get().pk])).getvalue() == content
+
+
+def test_a_record_is_replaced_if_it_no_longer_makes_up_for_a_duty_that_was_locked_since():
+    scene = stages.submitted()
+    earlier = scene.held.now.election.activity
+    made_up = Duty.objects.filter(pk=earlier.claims.get(duty__due_on=date(2018, 6, 15)).duty_id)
+    # The duty now belongs to the first quarter and closes before the meeting, so a new submission cannot claim it.
+    made_up.update(starts_on=date(2018, 1, 1), due_on=date(2018, 3, 31), closes_on=date(2018, 4, 30))
+    store_seal(scene.town.street, "2018-Q1", on=date(2018, 5, 18))
+    scene.held.do(confirmation.return_election, because="请补填时间", by=scene.officer(2))
+    record = scene.held.do(confirmation.submit_election, by=actor(scene.town.secretary, scene.officer(3).at))
+    assert record.pk != earlier.pk
+    assert earlier.claims.filter(duty__in=made_up).exists()
+    assert not record.claims.filter(duty__in=made_up).exists()
 
 
 def test_a_reviewer_cannot_confirm_an_election_in_which_they_were_elected():
