@@ -38,7 +38,7 @@ STEPS = (
         Role.OFFICE,
         _("The street approves it"),
         _("The list is filtered for the secretary's branch. Open its record, read it and approve it."),
-        "/inbox/records/?q={branch}",
+        "/inbox/records/?organization={branch}",
         demo_outcomes.find_approval,
         demo_skipping.approve_meeting,
     ),

@@ -57,7 +57,7 @@ def test_the_sign_in_page_lists_the_story_and_folds_all_people(cast, client, dja
 
 
 def test_a_step_signs_its_person_in_and_stays_until_the_visitor_leaves_the_story(cast, client):
-    assert client.post(SIGN_IN, {"step": "3"}).url == "/inbox/records/?q=E1"
+    assert client.post(SIGN_IN, {"step": "3"}).url == "/inbox/records/?organization=E1"
     banner = read_banner(client)
     assert banner.startswith("第3步（共6步）：街道审核记录 梁东")
     assert banner.endswith("下一步：刘真")
