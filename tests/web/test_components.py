@@ -77,7 +77,7 @@ def test_a_draft_is_saved_as_one_types_and_a_lost_connection_loses_nothing(page:
     shown.visit(page, "forms")  # The same page would wait half a minute before its next request.
     page.fill("[name=place]", "三楼")
     page.click("label[for=absent-3]")
-    expect(page.locator("[data-draft-status]")).to_contain_text("网络已断开")
+    expect(page.locator("[data-draft-status]")).to_contain_text("草稿暂未上传")
     page.reload()
     expect(page.locator("[name=place]")).to_have_value("三楼")
 
