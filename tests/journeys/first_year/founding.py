@@ -50,7 +50,7 @@ def _follow_step(user: User, label: str) -> Page:
 def _import_lists(office: User, county: County) -> None:
     files = [county.write_organizations(), county.write_roster()]
     run = _follow_step(office, "组织").press("上传并预览", file=files).press("确认导入")
-    wait_until(lambda: office.open(run.address).offers("撤销本次导入"))
+    wait_until(lambda: office.open(run.address).offers("确认撤销"))
 
 
 def _follow_gap(staffing: Page, committee: str, action: str) -> Page:
