@@ -1,7 +1,7 @@
 """Labels for the kinds and states of imports, the states of rows, and the corrections of a sheet."""
 
+from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.imports import table_views
@@ -27,7 +27,7 @@ STATE_LABELS: dict[str, tuple[StrPromise, str]] = {
     ImportState.APPLIED: (_("imported"), "good"),
     ImportState.FAILED: (_("not imported"), "wrong"),
     ImportState.CANCELLED: (_("discarded"), "plain"),
-    ImportState.UNDONE: (_("undone"), "plain"),
+    ImportState.UNDONE: (pgettext_lazy("import", "undone"), "plain"),
 }
 TO_CORRECT = (_("to be corrected"), "wrong")
 TO_ANSWER = (_("waiting for an answer"), "warn")
@@ -82,5 +82,7 @@ def state_badge(run: ImportRun, faults: int) -> tuple[StrPromise, str]:
 
 def name_exported_state(run: ImportRun, faults: int) -> str:
     """Return the label of an import's state for an export, whose wording stays fixed because programs read it."""
+    if run.state == ImportState.UNDONE:
+        return gettext("undone")
     badge = state_badge(run, faults)
     return pgettext("workbook", "to be corrected") if badge is TO_CORRECT else str(badge[0])

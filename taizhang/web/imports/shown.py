@@ -69,6 +69,8 @@ STATES = {
     ImportState.CANCELLED: "cancelled",
     ImportState.UNDONE: "undone",
 }
+# The stored counts of such an import say what it would have added or changed, so its page does not show them.
+WITHOUT_EFFECT = (ImportState.FAILED, ImportState.CANCELLED, ImportState.UNDONE)
 
 
 def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
@@ -96,7 +98,7 @@ def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
         "is_file_open": bool(opened or run.refused or not results) or _has_own_corrections(run, stored),
         "opened": [f"{table}-{row}" for table, row in opened],
         "counts": _count_rows(run, stored["sheets"], stored["taken"]) | {"left_out": counted["left_out"]},
-        "is_itemized": _agrees_with_results(run, results),
+        "is_itemized": run.state not in WITHOUT_EFFECT and _agrees_with_results(run, results),
         "sums": _show_sums(stored["tables"], is_whole=not stored.get("omissions")),
         # The first column names the sheet, and is dropped if no fault has one.
         "fault_columns": FAULTS if any(fault.get("sheet") for fault in run.refused) else FAULTS[1:],

@@ -16,6 +16,7 @@ from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.web.imports.labels import name_exported_state
 from tests.domain.imports.offering import BORN, member, sheet, workbook
 from tests.journeys.first_year.pages import open_page
 from tests.support.factories.orgs import SEED, id_number
@@ -127,12 +128,16 @@ def test_applying_goes_on_beside_the_request_and_is_undone_on_the_page(committed
     assert ImportRun.objects.get().state == ImportState.APPLIED
     assert Person.objects.filter(born_on=BORN).count() == 2
     assert f"{url}undoing/" in words(client, url)
+    assert "新增" in words(client, url)
     assert client.get(f"{url}progress/", headers={"HX-Request": "true"})["HX-Redirect"] == url
     again = client.post(f"{url}application/", follow=True)
     assert "进度" in again.content.decode() and ImportRun.objects.get().state == ImportState.APPLIED
 
     assert client.post(f"{url}undoing/").url == url
-    assert f"{url}undoing/" not in words(client, url)
+    undone = words(client, url)
+    assert f"{url}undoing/" not in undone
+    assert "新增" not in undone
+    assert name_exported_state(ImportRun.objects.get(), faults=0) == "撤销"
     assert not Person.objects.filter(born_on=BORN).exists()
 
 
