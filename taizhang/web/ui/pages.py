@@ -528,14 +528,14 @@ def _part(request: HttpRequest, template: str, block: str, context: dict[str, An
     return "".join(page_context.blocks[block][0](page_context))
 
 
-def _build_menu(request: HttpRequest) -> navigation.Menu:
+def _build_menu(request: HttpRequest, path: str) -> navigation.Menu:
     """Build the menu as of today, whatever day the page shows, by using a blank request of the same user."""
     blank = HttpRequest()
     blank.user = request.user
     # In this case `page` has already opened the request cache.
     has_cache = request.method in READING_METHODS and hasattr(request, "today")
     with nullcontext() if has_cache else request_cache():
-        return navigation.build_menu(prepare_request(blank, Gate()), request.path)
+        return navigation.build_menu(prepare_request(blank, Gate()), path)
 
 
 def _help(path: str) -> str:

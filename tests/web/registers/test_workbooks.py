@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import lxml.html
 import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
@@ -62,7 +63,9 @@ def test_a_large_page_import_leaves_the_turns_of_new_entries_to_a_job(town, offi
     old = ["产业园", "区重点", "2018-05-31"]
     address = apply(Channel.WEB, old, ["甲", "区重点"], ["乙", "区重点"])
     assert list_turns() == {"产业园": "planned"}
-    assert notice in officer.get(address).text
+    page = officer.get(address)
+    assert notice in page.text
+    assert lxml.html.fromstring(page.text).xpath("//nav//a[@aria-current]/@href")[0] == "/registers/"
     job = ProcrastinateJob.objects.get()
     jobs.app.tasks[job.task_name](**job.args)
     assert list_turns() == {"产业园": "planned", "甲": "signed", "乙": "signed"}
