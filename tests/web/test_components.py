@@ -74,10 +74,14 @@ def test_a_draft_is_saved_as_one_types_and_a_lost_connection_loses_nothing(page:
     assert [parse_qs(body)["place"] for body in sent] == [["二楼"]]
     assert page.evaluate("localStorage.length") == 0
 
-    shown.visit(page, "forms")  # The same page would wait half a minute before its next request.
+    page.context.set_offline(True)
     page.fill("[name=place]", "三楼")
     page.click("label[for=absent-3]")
     expect(page.locator("[data-draft-status]")).to_contain_text("草稿暂未上传")
+    page.locator("form[data-autosave]").evaluate("form => form.requestSubmit()")
+    expect(page.locator(".tz-messages")).to_contain_text("服务器没有响应")
+    page.context.set_offline(False)
+    expect(page.locator(".tz-messages")).not_to_contain_text("服务器没有响应")
     page.reload()
     expect(page.locator("[name=place]")).to_have_value("三楼")
 

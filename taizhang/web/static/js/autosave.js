@@ -19,7 +19,15 @@ export function enhance(form) {
     status.textContent = SAFE.has(name) && listFiles(form).length ? status.dataset.files : (status.dataset[name] ?? "");
     status.dataset.state = name;
   };
-  const draft = { timer: 0, wait: PAUSE, sentAt: -Infinity, isSending: false, isChanged: false, mayGiveWay: false };
+  const draft = {
+    timer: 0,
+    wait: PAUSE,
+    sentAt: -Infinity,
+    isSending: false,
+    isChanged: false,
+    hasFailed: false,
+    mayGiveWay: false,
+  };
 
   const cancel = () => {
     clearTimeout(draft.timer);
@@ -34,7 +42,9 @@ export function enhance(form) {
   const schedule = () => {
     if (!form.dataset.autosave) return;
     draft.isChanged = true;
-    if (!draft.timer && !draft.isSending) saveIn(Math.max(PAUSE, draft.sentAt + INTERVAL - performance.now()));
+    // Without a network the request is tried at once, so that the status says where the draft is.
+    const interval = navigator.onLine ? INTERVAL : 0;
+    if (!draft.timer && !draft.isSending) saveIn(Math.max(PAUSE, draft.sentAt + interval - performance.now()));
   };
 
   // A busy server may refuse a draft that the timer sends, but not the last one of a page that is being left.
@@ -50,6 +60,7 @@ export function enhance(form) {
     say("saving");
     const state = await send(form, mayGiveWay);
     draft.isSending = false;
+    draft.hasFailed = state === "kept";
     if (state === "kept" || state === "waiting") {
       draft.isChanged = true;
       draft.wait = Math.min(draft.wait * 2, LONGEST);
@@ -82,7 +93,15 @@ export function enhance(form) {
     forget(key);
   });
   window.addEventListener("online", () => {
-    if (status?.dataset.state === "kept") save();
+    if (draft.hasFailed) save();
+  });
+  window.addEventListener("offline", () => save());
+  // Submitting without a network would replace the form with the browser's error page. A draft must have failed too,
+  // because a browser without a network can still reach a server on its own machine.
+  form.addEventListener("submit", (event) => {
+    if (navigator.onLine || !draft.hasFailed) return;
+    event.preventDefault();
+    document.dispatchEvent(new CustomEvent("connection:lost"));
   });
   document.addEventListener("visibilitychange", () => {
     if (document.hidden) save();

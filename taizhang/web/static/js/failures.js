@@ -95,6 +95,12 @@ document.addEventListener("htmx:configRequest", ({ detail }) => {
 
 for (const name of FAILURES) document.addEventListener(name, announce);
 
+document.addEventListener("connection:lost", () => showNotice(getWords().lost));
+
+window.addEventListener("online", () => {
+  if (notice?.querySelector("p").textContent === getWords().lost) hideNotice();
+});
+
 // A refusal is a failure too. htmx would look in it for the part that it asked for, and show nothing.
 document.addEventListener("htmx:beforeSwap", ({ detail }) => {
   if (hasSentence(detail.xhr)) Object.assign(detail, { shouldSwap: false, isError: true });
