@@ -235,11 +235,14 @@ def _describe_total(field: FieldDefinition, rows: Sequence[Values]) -> ResultLin
 
 
 def _print_number(field: FieldDefinition, number: Decimal) -> str:
-    """Format a number with its field's unit. Money is converted from yuan into that unit."""
+    """Format a number with its field's unit. Money is converted from yuan into that unit.
+
+    Money has thousands separators, so that a reader sees if the file's unit was mistaken.
+    """
     if field.type is FieldType.PERCENT:
         return f"{write_number(number)}%"
     if field.type is FieldType.MONEY:
-        return f"{write_number(number / find_own_size(field))}{field.unit}"
+        return f"{(number / find_own_size(field)).normalize():,f}{field.unit}"
     return f"{write_number(number)}{field.unit}"
 
 

@@ -36,14 +36,14 @@ def test_the_first_list_shows_stored_values_and_the_next_shows_what_changes_and_
     first = results(workbook(HEADS, *MAY))
     street = first["东井"][1][0]
     assert "五里堡" in street
-    outcome = [street, "开工 2018-03-05", "造价（元） 15000", "深度 80"]
+    outcome = [street, "开工 2018-03-05", "造价（元） 15,000", "深度 80"]
     assert first["东井"] == ("new", outcome, "开工日期 2018-03-05", 2)
 
     take_in(workbook(HEADS, *MAY), cast.street)
     june = [MAY[0], ["西井", 2.5, 90, None]]
     second = results(workbook(HEADS, *june))
     assert second["东井"][:2] == ("unchanged", [street, "开工"])
-    assert second["西井"] == ("changed", [street, "造价（元） 20000 → 25000"], "造价（万元） 2.5", 3)
+    assert second["西井"] == ("changed", [street, "造价（元） 20,000 → 25,000"], "造价（万元） 2.5", 3)
     assert (second["南井"][0], second["南井"][3]) == ("unchanged", 0)
     assert results(workbook(HEADS, *june), gone="finish")["南井"][:2] == ("ended", [street, "销号"])
     assert results(workbook(HEADS, *june), gone="remove")["南井"][0] == "ended"
