@@ -166,7 +166,7 @@ def _describe_rolls(rolls: Counter[RollKind]) -> str:
 def _describe_doubts(doubts: Sequence[Sequence[str]]) -> Iterator[str]:
     counts = Counter(code for codes in doubts for code in codes)
     for code, count in counts.most_common():
-        text = gettext("Records that need checking because {reason}: {count}.")
+        text = gettext("Records that need checking: {count}. For each record, {reason}.")
         yield text.format(reason=gettext(STORED_CLAUSES[code]), count=count)
     if not GAPS.isdisjoint(counts):
         yield gettext(
