@@ -98,7 +98,8 @@ for (const name of FAILURES) document.addEventListener(name, announce);
 document.addEventListener("connection:lost", () => showNotice(getWords().lost));
 
 window.addEventListener("online", () => {
-  if (notice?.querySelector("p").textContent === getWords().lost) hideNotice();
+  if (notice && notice.querySelector("p").textContent === getWords().lost) hideNotice(); // Some pages have no words.
+  for (const preview of document.querySelectorAll("[data-outdated]")) htmx.trigger(preview, "retry");
 });
 
 // A refusal is a failure too. htmx would look in it for the part that it asked for, and show nothing.
