@@ -113,6 +113,7 @@ def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submi
     expect(phone.locator("#preview[data-outdated]")).to_have_count(1)
     phone.context.set_offline(False)
     expect(phone.locator("#preview[data-outdated]")).to_have_count(0)
+    expect(phone.locator("[data-unsent]")).to_be_visible()
     submit.click()
     expect(phone.locator("#roll")).to_contain_text(f"缺席：{absent}")
     record = Activity.objects.get()

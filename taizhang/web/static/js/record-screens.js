@@ -216,6 +216,7 @@ class Screens {
     if (this.isBusy) return;
     const isAnswered = await this.waitForPreview();
     showAnswers(this.form);
+    this.form.querySelector("[data-unsent]").hidden = isAnswered; // This outlasts the notice of a lost connection.
     if (!isAnswered || this.preview.isRollRefused) return;
     if (this.stopAtOpenQuestion()) this.settle();
     else setTimeout(() => this.submitChecked());
@@ -261,7 +262,7 @@ class Screens {
   open(screen, { isNewEntry = true } = {}) {
     const isFirst = this.screen === "";
     if (!isFirst) this.page.querySelector("[data-errors]")?.remove();
-    this.form.querySelector("[data-other-roll]").hidden = true;
+    for (const note of this.form.querySelectorAll("[data-other-roll], [data-unsent]")) note.hidden = true;
     const depth = (history.state?.record?.depth ?? 0) + Number(isNewEntry);
     const state = { ...history.state, record: { screen, depth, seenRoll: this.seenRoll } };
     history[isNewEntry ? "pushState" : "replaceState"](state, "");
