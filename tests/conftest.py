@@ -13,7 +13,7 @@ from pathlib import Path
 from pkgutil import resolve_name
 from urllib.request import urlopen
 
-from development.needs import FONT_PACKAGES
+from tools.dev.needs import FONT_PACKAGES
 
 # Settings read these when they are imported, which is why they stand before every other import.
 CONTROLLER = "PYTEST_XDIST_WORKER" not in os.environ

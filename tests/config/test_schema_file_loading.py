@@ -12,7 +12,7 @@ from taizhang.config.postgres.server import OWNER_ROLE
 from tests.support import databases
 
 pytestmark = pytest.mark.slow
-REGENERATE = "Write the schema file again: .venv/bin/python -m tools.update_schema --force"
+REGENERATE = "Write the schema file again: .venv/bin/python -m tools.generate.update_schema --force"
 # Django numbers these rows in no fixed order, and notes the time of a migration.
 COMPARABLE_ROWS = {
     "django_migrations": "(SELECT app, name FROM django_migrations)",

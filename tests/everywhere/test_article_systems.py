@@ -15,7 +15,7 @@ from taizhang.web.api.endpoints.figures import row_addresses
 from taizhang.web.programme.systems import load_systems
 from tests.support.factories import registers
 from tests.support.scenarios.district import browser_of, district
-from tools import article_systems
+from tools.generate import article_systems
 
 pytestmark = pytest.mark.slow
 MAY = date(2018, 5, 31)

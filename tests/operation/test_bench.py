@@ -13,8 +13,15 @@ from uuid import uuid4
 
 import pytest
 
-from bench import __main__ as bench
-from bench import (
+from taizhang.config.postgres.server import SUPERUSER
+from taizhang.domain.orgs.models import Membership, Organization, Placement
+from tests.support import databases
+from tests.support.factories import inspections
+from tests.support.scenarios import people
+from tests.support.scenarios.district import browser_of, district, gathering
+from tests.support.sources import ROOT
+from tools.bench import __main__ as bench
+from tools.bench import (
     activity_day,
     command_start,
     concurrent_users,
@@ -29,17 +36,10 @@ from bench import (
     theme_day,
     users,
 )
-from bench.later_parts import HTMX, list_later_parts, read_fields
-from bench.measurements import Figure
-from bench.retired import RETIRED
-from bench.timing import interleaved
-from taizhang.config.postgres.server import SUPERUSER
-from taizhang.domain.orgs.models import Membership, Organization, Placement
-from tests.support import databases
-from tests.support.factories import inspections
-from tests.support.scenarios import people
-from tests.support.scenarios.district import browser_of, district, gathering
-from tests.support.sources import ROOT
+from tools.bench.later_parts import HTMX, list_later_parts, read_fields
+from tools.bench.measurements import Figure
+from tools.bench.retired import RETIRED
+from tools.bench.timing import interleaved
 
 pytestmark = pytest.mark.slow
 
@@ -113,7 +113,7 @@ def test_a_run_records_its_command_and_durations_and_keeps_the_results_beside_a_
 
 
 def test_an_unknown_benchmark_answers_two_and_names_the_known():
-    done = subprocess.run([sys.executable, "-m", "bench", "dance"], cwd=ROOT, capture_output=True, text=True)
+    done = subprocess.run([sys.executable, "-m", "tools.bench", "dance"], cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 2
     assert "dance" in done.stderr and "imports" in done.stderr
 

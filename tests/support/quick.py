@@ -30,11 +30,11 @@ GATEKEEPERS = (
 )
 # The tests of files that belong to no app, by the beginning of the file's path.
 OTHERS = {
-    ("dev",): ("tests/operation/dev",),
+    ("dev", "tools/dev/"): ("tests/operation/dev",),
     ("pyproject.toml", "requirements/", "tests/conftest.py", "tests/settings.py", "tests/support/databases.py"): (
         EVERYTHING,
     ),
-    ("bench/",): ("tests/operation/test_bench.py",),
+    ("tools/bench/",): ("tests/operation/test_bench.py",),
     ("taizhang/core/migrations/", "tests/releases/"): ("tests/operation/releases",),
     ("taizhang/locale/",): ("tests/web/languages",),
     ("taizhang/packs/",): (

@@ -9,7 +9,7 @@ from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.web.help.topics import MEMBER, HelpText, Topic, list_topics_for_post
 
 CHAPTERS_FILE = Path(__file__).with_name("chapters.yaml")
-PICTURE_FOLDER = Path(__file__).parents[1] / "static" / "manual"  # tools/screenshots.py fills it.
+PICTURE_FOLDER = Path(__file__).parents[1] / "static" / "manual"  # tools/generate/screenshots.py fills it.
 POSTS_WITH_MANUAL = ("secretary", "office", "district_office", MEMBER)
 
 

@@ -6,13 +6,13 @@ import pytest
 from django.utils import translation
 from django.utils.translation import gettext
 
-from checks.catalogue import entries
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.packfile.definitions import FACTS
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, parse_level
 from taizhang.kernel.errors import Refused
 from tests.support.factories import orgs
+from tools.checks.catalogue import entries
 
 LEVEL = re.compile(r"(?<![社示])区[委直级里内]|全区|本区(?!划)")
 

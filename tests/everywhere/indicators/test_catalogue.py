@@ -9,7 +9,7 @@ from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
 from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.scenarios.district import district
-from tools.update_indicators import REFERENCE, write_reference
+from tools.generate.update_indicators import REFERENCE, write_reference
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

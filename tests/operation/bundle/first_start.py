@@ -8,8 +8,8 @@ import time
 from argparse import ArgumentParser
 from pathlib import Path
 
-from bundle.archive import MEGABYTE
 from tests.operation.bundle.old_server import HOME, boot_old_server
+from tools.bundle.archive import MEGABYTE
 
 
 def main() -> None:

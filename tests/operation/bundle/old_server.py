@@ -11,8 +11,8 @@ from tempfile import TemporaryDirectory
 
 import psutil
 
-from bundle.commands import run
-from bundle.runtime import GLIBC
+from tools.bundle.commands import run
+from tools.bundle.runtime import GLIBC
 
 BUSYBOX = "/bin/busybox"
 BUSYBOX_PACKAGE = ("busybox-static", "/usr/share/doc/busybox-static/copyright")

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from bundle.commands import BuildError
-from bundle.copyleft import replace_libraries
+from tools.bundle.commands import BuildError
+from tools.bundle.copyleft import replace_libraries
 
 
 def add_library(folder: Path, name: str) -> Path:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bundle.build import write_launcher
+from tools.bundle.build import write_launcher
 
 MACHINE = platform.machine()
 

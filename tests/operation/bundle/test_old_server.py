@@ -17,9 +17,9 @@ import pypdfium2
 import pytest
 import xlsxwriter
 
-from bundle.commands import REPOSITORY, run
 from tests.operation.bundle.old_server import BUSYBOX_PACKAGE, HOME, OldServer, boot_old_server
 from tests.support import programs
+from tools.bundle.commands import REPOSITORY, run
 
 pytestmark = [pytest.mark.real_clock, pytest.mark.xdist_group("bundle"), pytest.mark.release]
 TOP = "/opt/党建 台账/taizhang-moved"
@@ -83,7 +83,7 @@ def scratch() -> Iterator[Path]:
 @pytest.fixture(scope="module")
 def archive(scratch: Path) -> Path:
     """The bundle, with the fastest compression. The builder refuses an archive that is too large."""
-    output = run(sys.executable, "-m", "bundle", "--compression=1", "--output", scratch, TMPDIR=str(scratch))
+    output = run(sys.executable, "-m", "tools.bundle", "--compression=1", "--output", scratch, TMPDIR=str(scratch))
     return Path(output.splitlines()[-1])
 
 

@@ -1,4 +1,4 @@
-"""What the two operations guides tell an operator to type exists. checks/test_docs.py checks variables and links."""
+"""What the two operations guides tell an operator to type exists. `./dev check` checks variables and links."""
 
 import re
 import shlex
@@ -10,7 +10,7 @@ import pytest
 from taizhang.config import cli
 from tests.operation.deploy.helpers import DOCS, read_page
 from tests.operation.deploy.sites import DEPLOY
-from tools.update_messages import CATALOGUE
+from tools.generate.update_messages import CATALOGUE
 
 pytestmark = pytest.mark.slow
 CHINESE = "operations.zh-CN.md"

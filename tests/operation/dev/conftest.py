@@ -8,7 +8,7 @@ from unittest.mock import patch
 
 import pytest
 
-from development import chromium, interpreters, libraries, postgres, system, testing
+from tools.dev import chromium, interpreters, libraries, postgres, system, testing
 
 
 @dataclass

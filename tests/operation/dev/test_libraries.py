@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from development import libraries, processes
-from development.processes import ROOT
+from tools.dev import libraries, processes
+from tools.dev.processes import ROOT
 
 
 def test_an_interrupted_start_is_begun_again(monkeypatch: pytest.MonkeyPatch) -> None:

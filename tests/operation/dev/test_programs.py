@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from bundle import runtime
-from development import chromium, interpreters, postgres, processes, start
-from development.needs import list_needs
 from taizhang.config.postgres import binaries
+from tools.bundle import runtime
+from tools.dev import chromium, interpreters, postgres, processes, start
+from tools.dev.needs import list_needs
 
 DNF = "sudo dnf install -y python3.12 postgresql-server postgresql-contrib chromium-headless"
 

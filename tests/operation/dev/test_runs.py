@@ -8,10 +8,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from development import commands as dev
-from development import libraries, postgres, processes, testing
-from development.messages import Stop
-from development.processes import ROOT
+from tools.dev import commands as dev
+from tools.dev import libraries, postgres, processes, testing
+from tools.dev.messages import Stop
+from tools.dev.processes import ROOT
 
 # A word or variable of each command of a release run: the variables choose Spark and the oldest PostgreSQL.
 PARTS = ["mypy", "ruff", "--part=default", "--part=rest", "--every-action", "PYTHONPATH", "TAIZHANG_PG_BIN"]

@@ -10,12 +10,12 @@ from string import Formatter
 
 import pytest
 
-from development import commands, messages, start
-from development.processes import ROOT
 from taizhang.config.messages import operator_language
 from tests.support.sources import list_sources
+from tools.dev import commands, messages, start
+from tools.dev.processes import ROOT
 
-PACKAGE = ROOT / "development"
+PACKAGE = ROOT / "tools" / "dev"
 CHINESE = re.compile("[\u4e00-\u9fff]")
 
 
@@ -27,11 +27,11 @@ def test_it_lists_its_commands_with_nothing_but_the_standard_library(words, code
 
 
 def test_what_runs_before_the_choice_of_a_python_has_no_newer_syntax_than_3_6():
-    code = "import sys, development.start; print(*(name for name in sys.modules if name.startswith('development.')))"
+    code = "import sys, tools.dev.start; print(*(name for name in sys.modules if name.startswith('tools.dev.')))"
     modules = subprocess.check_output([sys.executable, "-B", "-c", code], cwd=ROOT, text=True).split()
-    assert "development.interpreters" in modules
+    assert "tools.dev.interpreters" in modules
     for module in modules:
-        tree = ast.parse((PACKAGE / f"{module.partition('.')[2]}.py").read_text("utf-8"), feature_version=(3, 6))
+        tree = ast.parse((PACKAGE / f"{module.rpartition('.')[2]}.py").read_text("utf-8"), feature_version=(3, 6))
         annotations = (getattr(node, name, None) for node in ast.walk(tree) for name in ("annotation", "returns"))
         assert not [node for node in annotations if isinstance(node, ast.Subscript | ast.BinOp)], f"Quote it: {module}"
 

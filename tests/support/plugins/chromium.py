@@ -6,9 +6,9 @@ import pytest
 from django.db import connections
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
-from development.chromium import describe_chromium, find_chromium
-from development.system import describe_missing
 from tests.support.plugins.ready_pages import waiting_for_ready_pages
+from tools.dev.chromium import describe_chromium, find_chromium
+from tools.dev.system import describe_missing
 
 FLAGS = [
     *("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking"),

@@ -7,7 +7,7 @@ from django.test import Client
 from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.web.help.manuals import CHAPTERS_FILE, PICTURE_FOLDER, POSTS_WITH_MANUAL, build_manual
 from taizhang.web.help.topics import get_topic, list_topics_for_post
-from tools.screenshots import PICTURES
+from tools.generate.screenshots import PICTURES
 
 
 @pytest.mark.parametrize("post", POSTS_WITH_MANUAL)

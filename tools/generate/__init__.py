@@ -1,0 +1,1 @@
+"""Scripts that write generated files. `./dev fix` runs those named `update_*`."""
