@@ -15,9 +15,6 @@ def N_(text: str) -> str:
     return text
 
 
-_ = N_  # The former name, which modules still import.
-
-
 class Word(str):
     """A string among the values of a `Refused` that is itself translated when the message is built."""
 

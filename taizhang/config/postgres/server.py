@@ -47,7 +47,7 @@ TIMEOUT_SECONDS = 30.0  # The seconds to wait for the server to start or stop.
 RESTART_WAIT_SECONDS = 5.0  # The seconds for which the remains of a killed server may prevent a new one from starting.
 WATCH = 1.0  # The seconds between two checks of a watched server.
 # Operators' log filters know this name, so it must not change.
-log = logging.getLogger("taizhang.config.postgres_server")
+log = logging.getLogger(__name__)
 Command = list[str | Path]
 OPTIONS = (
     *("listen_addresses=", "unix_socket_permissions=0700", "jit=off"),

@@ -30,7 +30,7 @@ RECOVERY = 5  # An overload is over after this many seconds without a refusal.
 # Exams are exempt, because a whole hall begins at once and a refused candidate's clock would run on.
 EXAM_PATH = "/exam/"
 
-log = logging.getLogger("taizhang.config.overload")  # Operators' log filters know this name, so it must not change.
+log = logging.getLogger(__name__)
 
 
 class OverloadMiddleware:

@@ -38,7 +38,7 @@ PAGES = {
 FEWEST_USERS = 10  # Pages are rendered only for a role and depth in the tree that has at least this many users.
 LONGEST = 10  # The most seconds for which this warm-up competes with the worker's first visitors.
 
-log = logging.getLogger("taizhang.config.rehearsal")  # Operators' log filters know this name, so it must not change.
+log = logging.getLogger(__name__)
 
 
 def rehearse(is_wanted: Callable[[], bool]) -> None:

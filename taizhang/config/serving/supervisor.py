@@ -15,7 +15,7 @@ from taizhang.config.processes import start_taizhang
 
 RESTART_PAUSE = 5  # The least seconds between two starts of the job process.
 
-log = logging.getLogger("taizhang.config.supervisor")  # Operators' log filters know this name, so it must not change.
+log = logging.getLogger(__name__)
 
 
 class Supervisor(Arbiter):  # type: ignore[misc]  # gunicorn ships no types

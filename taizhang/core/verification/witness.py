@@ -25,7 +25,7 @@ CHUNK_SIZE = 5000  # The number of lines that are compared at a time.
 # Searching skips the remains of a line that a full disk has cut off.
 _LINE = re.compile(rf"@(\d+) (\d+) (\w{{{HASH_LENGTH}}}) (\d+) (\w{{{HASH_LENGTH}}}|-)$", re.ASCII)
 
-log = logging.getLogger("taizhang.core.witness")  # Operators' log filters rely on this name.
+log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)

@@ -75,7 +75,7 @@ class ImportKind:
     combines: tuple[str, ...] = ()
     # Ask whether the values of the columns that are not imported mean that some rows are left out.
     asks_about_dropped_columns: bool = True
-    # Modules that were written without this must keep working. Their pages show the file instead.
+    # The pages of a kind without lines of results show its file instead.
     list_results: Callable[[Any], Iterable[ResultLine]] = lambda _plan: ()
     # If this is false, `undo` refuses an import that has changed rows, and so its pages do not offer it.
     undoes_changes: bool = True

@@ -165,9 +165,3 @@ class Subject:
 
     def find_dimension(self, code: str) -> Dimension | None:
         return next((dimension for dimension in self.dimensions if dimension.code == code), None)
-
-
-# Earlier names, which modules in other repositories may import.
-Tally = RowAggregate
-Basis = RequiredRows
-Line = CalculatedRow

@@ -48,15 +48,11 @@ class RequestedWork:
     is_later: bool = False  # Whether it is about the duties since a locked period.
 
 
-Request = RequestedWork  # The earlier name, which extensions may import.
-
-
 @dataclass(frozen=True, slots=True)
 class Insight:
     """A statement about an office, as the numbers (`cells`) and `words` that fill the sentence pattern of `kind`.
 
-    The first cell is the number that the statement is about. Pass every field after `kind` by keyword. Their order must
-    stay, because earlier extensions pass them by position.
+    The first cell is the number that the statement is about.
     """
 
     kind: str

@@ -257,6 +257,3 @@ def _load_duties(situation: Situation) -> ProgressBreakdown:
             unmet = situation.counter.read(situation.find_cell(f"{remark.code}+{code}"))
             sums[code][remark.code] = unmet.column.sums[PART]
     return build_progress_breakdown(situation.place.path, sums)
-
-
-Survey = Situation  # The earlier name, which extensions may import.

@@ -111,9 +111,6 @@ def register_figure(figure: str, source: Source, *, call: Callable[[date], str])
     CALLS[figure] = call
 
 
-bring = register_figure  # An alias for modules written for version 0.1.
-
-
 def find_sources(on: date) -> Mapping[str, Source]:
     """Return the source of every figure that can be computed as of a day."""
     sources = dict(SOURCES)

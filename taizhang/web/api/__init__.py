@@ -3,6 +3,5 @@
 Begin with `endpoint.py`, whose `get`, `post` and `put` declare the views in `endpoints/`. `routes.py` dispatches a
 request, `authentication.py` authorises it, `problems.py` reports errors, and `openapi.py` builds the description.
 
-Modules that add endpoints import `endpoint.py`, `schemas.py`, `responses.py`, `idempotency.py` and `problems.py`. The
-files `answers.py`, `bodies.py`, `calls.py`, `once.py` and `parameters.py` only keep former import paths working.
+Modules that add endpoints import `endpoint.py`, `schemas.py`, `responses.py`, `idempotency.py` and `problems.py`.
 """

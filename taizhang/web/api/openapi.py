@@ -53,7 +53,7 @@ def load_endpoints() -> None:
     """Import the endpoints of all apps, which add themselves to `ENDPOINTS`."""
     for path in sorted(FOLDER.glob("[a-z]*.py")):
         import_module(f"taizhang.web.api.endpoints.{path.stem}")
-    autodiscover_modules("endpoints", "calls")  # Modules written for versions up to 0.5 name the file calls.py.
+    autodiscover_modules("endpoints")
 
 
 @cache

@@ -135,17 +135,6 @@ def keep_place_day(request: PageRequest, place: Placement) -> str:
     return f"?on={nearest_day(place, tree_day(request)).isoformat()}"
 
 
-def with_context(template: str, macro: str) -> Callable[..., Any]:
-    """Return a template function that calls `macro` of `template` as if it had been imported with context."""
-
-    @pass_context
-    def call(context: Context, *arguments: Any, **named: Any) -> Any:
-        module = context.environment.get_template(template).make_module({"request": None, **context.get_all()})
-        return getattr(module, macro)(*arguments, **named)
-
-    return call
-
-
 @pass_context
 def organization_name(context: Context, row: Any) -> str:
     """Return the shortest name of the organisation of `row` that is unambiguous for the current user."""
@@ -209,5 +198,4 @@ def _add_globals(env: Environment) -> None:
         static=markup.asset,
         styles=STYLES if settings.DEBUG else (COMBINED_SHEET,),
         url=markup.url,
-        with_context=with_context,
     )

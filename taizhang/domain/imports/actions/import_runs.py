@@ -47,7 +47,7 @@ PREVIEW_LIFETIME = timedelta(days=7)  # A file that is neither applied nor cance
 PRIVATE_LIFETIME = timedelta(days=1)
 PREVIEW_FIELDS = ("answers", "layout", "rows", *COUNTED, "refused", "questions")
 LONGEST_SUMMARY = 400  # The maximum length of `ImportRun.because`.
-log = logging.getLogger("taizhang.domain.orgs.actions.import_runs")  # Operators' log filters rely on this name.
+log = logging.getLogger(__name__)
 
 
 class PreviewOptions(TypedDict, total=False):

@@ -32,7 +32,7 @@ from taizhang.web.ui import clock
 from taizhang.web.ui.http import refusal_sentence, show_message
 from taizhang.web.ui.pages import signed_in_account
 
-log = logging.getLogger("taizhang.web.outside.adapter")  # Operators' log filters rely on this name.
+log = logging.getLogger(__name__)
 
 
 class OutsideAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  # allauth ships no types

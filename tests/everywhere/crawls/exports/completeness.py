@@ -10,7 +10,6 @@ WRITERS = {"render_list", "workbook_response", "write_workbook", "create_workboo
 EXEMPT = {
     "domain/archives/building.py: _pack_folders",  # tests/domain/archives/test_headings.py
     "domain/archives/contents/tables.py: _write_results",  # likewise
-    "web/kit/listing.py: answer",  # serves the modules of other authors
     "web/records/paper/views.py: corrections",  # the sheets of paper:sheets, as they were filled in
     "web/registers/logs/period_table.py: _read_pasted",  # puts pasted rows back into their field
 }

@@ -1,14 +1,14 @@
 from datetime import timedelta
 
+from taizhang.domain.audit.actions import Note, action, note
+from taizhang.domain.points.award import Source
 from taizhang.modules.honours.models import Honour
 
-from taizhang.domain.audit.actions import Note, action, note
 from taizhang.domain.duties.actions.decisions import Decided, from_decisions
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.orgs.names import reviewer_of
 from taizhang.domain.orgs.secrets import seal
 from taizhang.domain.points.actions.post import Award, post
-from taizhang.domain.points.award import Source
 from taizhang.domain.reviews.actions.submit import submit
 from taizhang.kernel.errors import Refused, _
 

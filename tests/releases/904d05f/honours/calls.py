@@ -2,15 +2,15 @@ from ninja import Schema
 from taizhang.modules.honours.actions import give
 from taizhang.modules.honours.models import Honour
 from taizhang.modules.honours.views import HonourFilter
-
-from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.secrets import reveal
 from taizhang.web.api.answers import Made, Page, parted
 from taizhang.web.api.bodies import Sent
 from taizhang.web.api.calls import get, post
 from taizhang.web.api.once import once
 from taizhang.web.api.parameters import asked
 from taizhang.web.kit.page import PageRequest, find_organization, within
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.secrets import reveal
 
 
 class HonourLine(Schema):

@@ -1,6 +1,6 @@
 from django.db import models
-
 from taizhang.domain.audit.nouns import Noun
+
 from taizhang.domain.orgs.models import Organization, PlacedQuerySet
 from taizhang.domain.orgs.secrets import SecretField
 

@@ -1,13 +1,9 @@
 from dataclasses import dataclass
 
 from django import forms
+from taizhang.domain.audit.kept import kept
 from taizhang.modules.honours.actions import give
 from taizhang.modules.honours.models import Honour
-
-from taizhang.domain.access.roles import Permission
-from taizhang.domain.audit.kept import kept
-from taizhang.kernel.errors import Refused
-from taizhang.kernel.ids import uuid7
 from taizhang.web.kit.answers import see_other
 from taizhang.web.kit.context import show
 from taizhang.web.kit.filter import Filter, condition
@@ -17,6 +13,10 @@ from taizhang.web.kit.listing import Listing, answer
 from taizhang.web.kit.page import find_organization, page, within
 from taizhang.web.kit.summary import Bar, Summary
 from taizhang.web.kit.table import FILE, Column, Table
+
+from taizhang.domain.access.roles import Permission
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.ids import uuid7
 
 
 @dataclass(frozen=True)

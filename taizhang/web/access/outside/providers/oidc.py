@@ -33,7 +33,7 @@ REAUTHENTICATION_PARAMETERS = {
     "off": {},
 }
 
-log = logging.getLogger("taizhang.web.outside.providers.oidc")  # Operators' log filters rely on this name.
+log = logging.getLogger(__name__)
 
 
 class Provider(BaseProvider):
