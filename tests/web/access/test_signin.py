@@ -5,6 +5,7 @@ import time
 from datetime import timedelta
 
 import pytest
+from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
 from django.contrib.auth.hashers import make_password
 from django.core.cache import cache
 from django.test import Client
@@ -14,7 +15,7 @@ from django.utils import timezone
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Attempt
 from taizhang.domain.access.roles import Role
-from tests.support.factories.access import app_code
+from tests.support.factories.access import app_code, second_factor
 from tests.web.cast import browser_of, hold, someone
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -183,6 +184,20 @@ def test_one_time_codes_are_switched_on_asked_for_and_switched_off(account):
     assert second.get("/gallery/").status_code == 200
     client.post(reverse("mfa_deactivate_totp"))
     assert verbs().count("access.second-step") >= 2
+
+
+def test_a_sign_in_that_began_before_a_change_of_password_cannot_be_finished(account):
+    new = "金山银山2018"
+    second_factor(account)
+    owner, stranger = browser_of(account), Client()
+    code = RecoveryCodes.activate(account).get_unused_codes()[0]
+    assert attempt(PASSWORD, client=stranger).url == reverse("mfa_authenticate")
+    owner.post("/accounts/password/change/", {"oldpassword": PASSWORD, "password1": new, "password2": new})
+    stranger.post(reverse("mfa_authenticate"), {"code": code})
+    assert stranger.get("/gallery/").status_code == 302
+    attempt(new, client=stranger)
+    stranger.post(reverse("mfa_authenticate"), {"code": code})
+    assert stranger.get("/gallery/").status_code == 200
 
 
 def test_the_password_is_asked_once_more(account):
