@@ -5,24 +5,17 @@ message, and never committed; values filled into a message stay as they are (see
 outside this repository may have its own `locale` folder, which Django finds in any app.
 """
 
-import os
-import struct
-from itertools import accumulate
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from taizhang.config.installed_apps import PACKAGE
+from taizhang.kernel.system.atomic_files import replace_file
 
 if TYPE_CHECKING:
     from babel.messages.catalog import Catalog, Message
 
 WRITTEN = "zh_Hans"
 GENERATED = "zh_Hant"
-# The format is described in the manual of GNU gettext, “The Format of GNU MO Files”.
-MO_MAGIC = 0x950412DE
-# Magic number, revision, count, offsets of both tables, and size and offset of the hash table.
-MO_HEADER = struct.Struct("<7I")
-MO_ENTRY = struct.Struct("<2I")  # The length and offset of one text.
 
 
 def compile_stale(folder: Path = PACKAGE) -> list[Path]:
@@ -98,34 +91,9 @@ def _converted(message: "Message") -> str | tuple[str, ...]:
     return tuple(traditional(text) for text in message.string or ())
 
 
-def encode_catalogue(catalogue: "Catalog") -> bytes:
-    """Return the bytes of a .mo file for `catalogue`.
-
-    Babel's `write_mo` is not used, because it sorts the messages wrongly and takes quadratic time. Without a hash
-    table, GNU gettext finds an original by a binary search over its bytes, context included.
-    """
-    header, *messages = catalogue
-    translated = [header, *(message for message in messages if message.string and not message.fuzzy)]
-    pairs = sorted([text.encode(catalogue.charset) for text in _join_forms(message)] for message in translated)
-    texts = [text for column in zip(*pairs, strict=True) for text in column]
-    first_offset = MO_HEADER.size + MO_ENTRY.size * len(texts)
-    offsets = accumulate((len(text) + 1 for text in texts), initial=first_offset)
-    entries = [MO_ENTRY.pack(len(text), offset) for text, offset in zip(texts, offsets, strict=False)]
-    start = MO_HEADER.pack(MO_MAGIC, 0, len(pairs), MO_HEADER.size, MO_HEADER.size + MO_ENTRY.size * len(pairs), 0, 0)
-    return b"".join([start, *entries, *(text + b"\0" for text in texts)])
-
-
-def _join_forms(message: "Message") -> tuple[str, str]:
-    """Return the original and the translation as a .mo file holds them. An empty plural form stays in English."""
-    context = f"{message.context}\x04" if message.context else ""
-    if isinstance(message.id, str):
-        return context + message.id, str(message.string)
-    forms = [form or message.id[min(number, 1)] for number, form in enumerate(message.string or ())]
-    return context + "\0".join(message.id), "\0".join(forms)
-
-
 def _write(catalogue: "Catalog", target: Path) -> None:
+    from babel.messages.mofile import write_mo
+
     target.parent.mkdir(parents=True, exist_ok=True)
-    draft = target.with_suffix(f".{os.getpid()}.mo")
-    draft.write_bytes(encode_catalogue(catalogue))
-    draft.replace(target)
+    with replace_file(target) as file:
+        write_mo(file, catalogue)

@@ -3,24 +3,21 @@
 import os
 from pathlib import Path
 
+from taizhang.kernel.system.atomic_files import PRIVATE, remove_drafts, replace_file
+
 
 def write_private_file(path: Path, content: bytes) -> None:
     """Create or replace a file that only its owner can read; return when it is on the disk."""
     target = path.resolve()
     target.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    draft = target.with_name(f".{target.name}.partial")
-    draft.unlink(missing_ok=True)  # A killed process may have left one behind.
-    try:
-        with os.fdopen(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-            file.write(content)
-            file.flush()
-            os.fsync(file.fileno())
+    remove_drafts(target)  # They would keep a replaced key.
+    with replace_file(target, mode=PRIVATE) as file:
+        file.write(content)
+        file.flush()
+        os.fsync(file.fileno())
         # When root replaces the file, the service's account must still be able to read it.
         if os.geteuid() == 0 and target.exists():
-            os.chown(draft, target.stat().st_uid, target.stat().st_gid)
-        draft.replace(target)
-    finally:
-        draft.unlink(missing_ok=True)
+            os.fchown(file.fileno(), target.stat().st_uid, target.stat().st_gid)
     _sync_folder(target.parent)
 
 

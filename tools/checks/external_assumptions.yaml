@@ -27,15 +27,16 @@ Prepared statements:
     - test_a_statement_outlasts_a_rollback_and_a_new_connection
     - test_branches_share_one_queryset_and_one_plan_and_get_their_own_rows
     - test_several_statements_take_one_round_trip_and_keep_their_order
-Compiled catalogues:
+Encodings of text:
   assumption: >-
-    a .mo file needs no hash table if its originals are sorted by their bytes; a context and EOT precede an original,
-    and NUL separates plural forms
-  source: The manual of GNU gettext, “The Format of GNU MO Files”
+    restricted to UTF-8, UTF-16 and GB 18030, chardet prefers UTF-8 wherever the bytes are valid in it, and names an
+    encoding that removes the byte-order mark
+  source: chardet, the documentation of detect, and as these tests observe it
   code:
-    - taizhang/config/catalogues.py
+    - taizhang/kernel/file_formats/files.py
   tests:
-    - test_a_compiled_catalogue_has_the_format_of_gnu_gettext
+    - test_text_is_read_in_every_encoding_and_with_every_delimiter
+    - test_signs_and_late_chinese_do_not_hide_the_encoding
 Checks of foreign keys:
   assumption: >-
     a connection keeps the plan of each check; after DISCARD PLANS it is made again for the present size of the table,
@@ -403,6 +404,13 @@ allauth:
   tests:
     - test_another_port_begins_no_new_count
     - test_a_new_password_ends_the_lock
+allauth's unfinished sign-ins:
+  assumption: end when the password changes, since 65.23.2
+  source: allauth, user_auth_hash in account/internal/stagekit.py
+  code:
+    - taizhang/config/signin.py
+  tests:
+    - test_a_sign_in_that_began_before_a_change_of_password_cannot_be_finished
 allauth's rate limits:
   assumption: lock a counter with cache.add, which is not atomic in Django's file cache
   source: allauth, cache_lock in core/internal/ratelimit.py; Django, FileBasedCache.add

@@ -13,6 +13,7 @@ from taizhang.config.audit_copy.receiver import Receiver
 from taizhang.core.file_locks import hold_lock
 from taizhang.core.models import AuditEntry
 from taizhang.core.verification.witness import witness_path
+from taizhang.kernel.system.atomic_files import replace_file
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,9 +42,8 @@ def read_position(receiver: Receiver) -> Position:
 
 def write_position(position: Position) -> None:
     """Atomically store how far the audit trail has been copied. The caller must hold `lock_position`."""
-    draft = _find_file().with_suffix(".new")
-    draft.write_text(json.dumps(asdict(position)), "utf-8")
-    draft.replace(_find_file())
+    with replace_file(_find_file()) as file:
+        file.write(json.dumps(asdict(position)).encode())
 
 
 @contextmanager

@@ -45,7 +45,7 @@ def rank_units(rows: list[list[str]], stratum: str, seed: str) -> list[tuple[str
 def decoded(raw: bytes) -> tuple[str, str]:
     """Decode a proof file, which an editor may have re-encoded, and return its text and its encoding.
 
-    Both are "" if the file cannot be decoded.
+    Both are "" if the file cannot be decoded. This script is handed out, so it uses only the standard library.
     """
     for encoding in ["utf-16"] if raw[:2] in (b"\xff\xfe", b"\xfe\xff") else ["utf-8-sig", "gb18030"]:
         try:

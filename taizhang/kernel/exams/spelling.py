@@ -127,7 +127,10 @@ def _write_number(match: re.Match[str], *, keeps_dates: bool) -> str:
 
 
 def _read_whole(signs: str) -> int:
-    """Parse a whole number in Arabic or Chinese numerals, such as 15, 十五, 一百零五, 2万 or 二〇一八."""
+    """Parse a whole number in Arabic or Chinese numerals, such as 15, 十五, 一百零五, 2万 or 二〇一八.
+
+    cn2an is not used, because it refuses numerals that begin with a unit, as in the answers 百年 and 万人.
+    """
     total = digits = 0
     for sign in signs:
         if sign in DIGITS:

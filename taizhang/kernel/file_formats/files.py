@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Collection
-from contextlib import suppress
 
 from taizhang.kernel.text.characters import strip_hidden_characters
 
@@ -15,8 +13,7 @@ _IN_SHEETS = str.maketrans("[]:*?/\\", "［］：＊？／＼")
 _ENDING = re.compile(r"\.[a-zA-Z0-9]{1,5}$")
 _IN_FILES = str.maketrans('<>:"/\\|?*', "＜＞：＂／＼｜？＊")
 _DEVICE = re.compile(r"^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))", re.IGNORECASE)  # Windows reserves these names.
-_ASCII_AMONG = 20  # Among this many characters, a text file has at least one digit, delimiter or line end.
-_UTF_16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
+ENCODINGS = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "gb18030")
 
 
 def sheet_name(text: str, taken: Collection[str] = ()) -> str:
@@ -45,22 +42,19 @@ def _cut(text: str, limit: int) -> str:
     return text.encode("utf-16-le")[: 2 * limit].decode("utf-16-le", "ignore").strip(" '")
 
 
+def detect_encoding(raw: bytes) -> str:
+    """Tell UTF-8, UTF-16 and GB 18030, which includes GBK, apart. Bytes that fit none of them count as UTF-8."""
+    import chardet
+
+    # Without `max_bytes`, a long file whose Chinese begins late is misread.
+    found = chardet.detect(raw, max_bytes=len(raw) + 1, include_encodings=ENCODINGS, no_match_encoding=None)
+    return found["encoding"] or "utf-8"
+
+
 def decode_text(raw: bytes) -> str | None:
     """Decode a file, without its byte-order mark; None if it is not text."""
-    for encoding in _encodings(raw):
-        with suppress(UnicodeDecodeError):
-            text = raw.decode(encoding)
-            if "\0" not in text:
-                return text
-    return None
-
-
-def _encodings(raw: bytes) -> tuple[str, ...]:
-    """Return a file's possible encodings, the likeliest first."""
-    if raw.startswith(_UTF_16):
-        return ("utf-16",)
-    # In UTF-16 without a byte-order mark, every other byte of ASCII text is zero.
-    noughts = raw[0:2000:2].count(0), raw[1:2000:2].count(0)
-    if min(noughts) == 0 and max(noughts) > 1 and max(noughts) * _ASCII_AMONG > min(len(raw), 2000) // 2:
-        return ("utf-16-be",) if noughts[0] > noughts[1] else ("utf-16-le",)
-    return ("utf-8-sig", "gb18030")
+    try:
+        text = raw.decode(detect_encoding(raw))
+    except UnicodeDecodeError:
+        return None
+    return None if "\0" in text else text

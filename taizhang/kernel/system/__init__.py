@@ -1,6 +1,6 @@
-"""Helpers for the interpreter and the operating system: child processes, paths and the stack.
+"""Helpers for the interpreter and the operating system: child processes, files and the stack.
 
 Begin with `isolation.py`, whose `read_isolated` parses an uploaded file in a process with limited memory and time.
 
-Other packages may import `isolation.py`, `paths.py`, `stack.py` and `interpreter.py`.
+Other packages may import all of its files.
 """

@@ -41,7 +41,11 @@ def read_text_table(file: IO[bytes]) -> list[Sheet]:
 
 
 def _choose_delimiter(sample: str) -> str:
-    """Find the character that splits most lines into equally many cells, more than one."""
+    """Find the character that splits most lines into equally many cells, more than one.
+
+    The sniffers of `csv` and CleverCSV are not used, because both misread ordinary lists. CleverCSV splits a list with
+    a title and semicolons at the Chinese commas between its attendees.
+    """
 
     def rate(sign: str) -> tuple[int, int]:
         with suppress(csv.Error):

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
+from taizhang.kernel.text.numerals import chinese_number
 from taizhang.kernel.word.package import Element, W, read_integer, read_setting
 from taizhang.kernel.word.styles import Style
 
@@ -16,7 +17,6 @@ LONGEST_PATTERN = 40  # characters
 PLACEHOLDER = re.compile(r"%([1-9])")
 UNNUMBERED = {"none", "bullet"}
 CHINESE_FORMATS = ("chinese", "ideograph", "japanese", "taiwanese")
-CHINESE_DIGITS: tuple[str, ...] = ("", *"一二三四五六七八九")
 CIRCLED = "①②③④⑤⑥⑦⑧⑨⑩⑪⑫⑬⑭⑮⑯⑰⑱⑲⑳"
 
 
@@ -159,7 +159,6 @@ def _write_number(number_format: str, count: int) -> str:
         return chr(ord("A" if number_format == "upperLetter" else "a") + (count - 1) % 26)
     if number_format.startswith("decimalEnclosedCircle") and 0 < count <= len(CIRCLED):
         return CIRCLED[count - 1]
-    if number_format.startswith(CHINESE_FORMATS) and 0 < count < 100:
-        tens, units = divmod(count, 10)
-        return (CHINESE_DIGITS[tens] if tens > 1 else "") + ("十" if tens else "") + CHINESE_DIGITS[units]
+    if number_format.startswith(CHINESE_FORMATS) and count:
+        return chinese_number(count)
     return str(count)

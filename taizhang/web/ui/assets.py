@@ -1,7 +1,6 @@
 """The style sheets and script modules of the pages, and the static files generated from these lists."""
 
 import json
-import os
 from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
@@ -12,6 +11,8 @@ from django.contrib.staticfiles import finders
 from django.core.checks import CheckMessage
 from django.core.files.storage import FileSystemStorage, Storage
 from whitenoise.storage import CompressedManifestStaticFilesStorage
+
+from taizhang.kernel.system.atomic_files import replace_file
 
 # In cascade order. Pages link them as one combined sheet, or each separately with DEBUG.
 STYLE_SHEETS = (
@@ -232,6 +233,5 @@ def _generate_files() -> Path:
 def _write_atomically(file: Path, text: str) -> None:
     """Write `file` by renaming a temporary file, because other processes may be reading it."""
     file.parent.mkdir(parents=True, exist_ok=True)
-    draft = file.with_name(f"{file.name}.{os.getpid()}")
-    draft.write_text(text, "utf-8")
-    draft.replace(file)
+    with replace_file(file) as draft:
+        draft.write(text.encode())

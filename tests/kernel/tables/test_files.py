@@ -35,6 +35,27 @@ def test_text_is_read_in_every_encoding_and_with_every_delimiter(delimiter, enco
     assert sheet.rows == ROWS
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gbk", "utf-16"])
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["姓名", "出勤"], ["王芳", "×"], ["李伟", "×"]],
+        [["姓名", "备注"], ["王芳", "□"], ["李伟", "□"]],
+        [*[["code", "x" * 50]] * 5000, ["410103091", "第一党支部"]],
+    ],
+    ids=["crosses", "boxes", "late Chinese"],
+)
+def test_signs_and_late_chinese_do_not_hide_the_encoding(rows, encoding, tmp_path):
+    (sheet,) = read_sheets(written(tmp_path, "\r\n".join(map(",".join, rows)).encode(encoding)))
+    assert sheet.rows == rows
+
+
+def test_chinese_commas_between_attendees_are_no_delimiter(tmp_path):
+    lines = ["赵庄村党支部;王芳，李伟，张强", "第一党支部;王芳，李伟，张强，赵六"] * 5
+    (sheet,) = read_sheets(written(tmp_path, "\r\n".join(["2018年会议台账", "支部;参加人员", *lines]).encode()))
+    assert sheet.rows[2:] == [line.split(";") for line in lines]
+
+
 def test_a_text_with_a_stray_nought_byte_is_not_taken_for_another_encoding(tmp_path):
     with refused("imports.no-workbook"):
         read_sheets(written(tmp_path, "代码,名称\r\n410103091,测试街道\0\r\n".encode()))

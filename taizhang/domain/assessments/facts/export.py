@@ -7,6 +7,7 @@ from pathlib import Path
 
 from taizhang.domain.assessments import facts
 from taizhang.kernel.periods import Period
+from taizhang.kernel.system.atomic_files import replace_file
 
 
 def export_facts(folder: Path, period: Period, on: date) -> tuple[Path, int]:
@@ -24,7 +25,6 @@ def export_facts(folder: Path, period: Period, on: date) -> tuple[Path, int]:
     due = facts.load("/", period.year, on, live=True, tree_on=tree_on, measures=["duty:*"])
     folder.mkdir(parents=True, exist_ok=True)
     file = folder / f"facts-{period.year}.parquet"
-    draft = file.with_suffix(".new")
-    draft.write_bytes(export_parquet(fact_table, due))
-    draft.replace(file)
+    with replace_file(file) as draft:
+        draft.write(export_parquet(fact_table, due))
     return file, len(fact_table)

@@ -23,6 +23,7 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.archives import OversizedArchive, UnreadableArchive, is_archive, open_archive
+from taizhang.kernel.system.atomic_files import PRIVATE, replace_file
 from taizhang.kernel.tables.limits import MOST_BYTES, MOST_UNPACKED, too_large, too_large_unpacked
 
 CHUNK = 1024 * 1024  # bytes
@@ -118,15 +119,11 @@ def find_cache(content: str) -> Path | None:
 
 def write_private(path: Path, content: bytes) -> None:
     """Write `content` to `path` atomically, readable only by the account that runs the server."""
-    draft = path.with_name(f"{uuid4()}.part")
     try:
-        draft.touch(mode=0o600)
-        draft.write_bytes(content)
-        draft.replace(path)
+        with replace_file(path, mode=PRIVATE) as file:
+            file.write(content)
     except OSError as error:
         raise not_stored_error(error) from error
-    finally:
-        draft.unlink(missing_ok=True)
 
 
 def remember(run: ImportRun, preview: dict[str, Any]) -> None:

@@ -62,7 +62,7 @@ class HttpReply:
 
     def _fields(self) -> dict[str, object]:
         try:
-            data = json.loads(decode_reply(self.body).removeprefix("\ufeff"))
+            data = json.loads(decode_reply(self.body))
         except (ValueError, RecursionError):
             return {}
         return data if isinstance(data, dict) else {}

@@ -6,6 +6,8 @@ these wordings are listed in tools/checks/external_assumptions.yaml.
 
 import re
 
+from taizhang.kernel.file_formats.files import detect_encoding
+
 # Addresses are ignored in replies, since one such as limit@example.org would match a keyword.
 ADDRESS = re.compile(r"[!-~]+@[!-~]+|https?://[!-~]+")
 TOO_OFTEN = re.compile(
@@ -41,13 +43,8 @@ NO_FAILURE = re.compile(
 
 
 def decode_reply(reply: bytes | str) -> str:
-    """Decode what a server says: UTF-8, else GB 18030, as older servers in China write."""
-    if isinstance(reply, str):
-        return reply
-    try:
-        return reply.decode()
-    except UnicodeDecodeError:
-        return reply.decode("gb18030", "replace")
+    """Decode what a server says; older servers in China write GBK."""
+    return reply if isinstance(reply, str) else reply.decode(detect_encoding(reply), "replace")
 
 
 def reply_matches(pattern: re.Pattern[str], reply: str) -> bool:

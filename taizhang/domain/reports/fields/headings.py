@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, DocumentSubject, FieldValues, Scope
 from taizhang.domain.reports.letterheads import find_letterhead
-from taizhang.domain.reports.typesetting.document import chinese_number, format_day
+from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.numerals import chinese_number
 
 
 def read_period(scope: Scope) -> FieldValues:

@@ -12,9 +12,9 @@ from itertools import pairwise
 from typing import Any, TypeAlias
 
 from taizhang.kernel.tables.values import KnownDay
+from taizhang.kernel.text.numerals import chinese_number
 
 PART_KEY = "part"
-CHINESE_DIGITS = "零一二三四五六七八九"
 DEEPEST_LEVEL = 4
 SENTENCE_END = re.compile("。[”’）]*")
 
@@ -255,15 +255,6 @@ def _restore_types(data: dict[str, Any]) -> dict[str, Any]:
     if "numeric" in data:
         data["numeric"] = frozenset(data["numeric"])
     return data
-
-
-def chinese_number(number: int) -> str:
-    """Format a number from 1 to 99 in Chinese: 十, 十二, 三十."""
-    tens, ones = divmod(number, 10)
-    if not 0 < number < 100:
-        return str(number)
-    head = "" if tens == 0 else "十" if tens == 1 else f"{CHINESE_DIGITS[tens]}十"
-    return head + (CHINESE_DIGITS[ones] if ones else "")
 
 
 def heading_label(level: int, number: int) -> str:
