@@ -2,7 +2,6 @@
 
 import json
 import os
-import re
 import subprocess
 import sys
 from collections import Counter
@@ -38,7 +37,6 @@ from tools.bench import (
 )
 from tools.bench.later_parts import HTMX, list_later_parts, read_fields
 from tools.bench.measurements import Figure
-from tools.bench.retired import RETIRED
 from tools.bench.timing import interleaved
 
 pytestmark = pytest.mark.slow
@@ -55,46 +53,8 @@ def benchmarks() -> Iterator[list[str]]:
 
 def test_a_file_with_a_run_is_a_benchmark_and_has_a_section_in_the_report(benchmarks):
     assert {"imports", "scoring"} <= set(benchmarks)
-    assert not {"retired", "measurements", "timing", "rosters", "__main__"} & set(benchmarks)
+    assert not {"measurements", "timing", "rosters", "__main__"} & set(benchmarks)
     assert set(report.SECTIONS) == set(benchmarks)
-
-
-@pytest.mark.parametrize(
-    ("earlier", "name"),
-    [
-        ("assess", "scoring"),
-        ("crowd", "concurrent_users"),
-        ("founding", "district_setup"),
-        ("streets", "wall"),
-    ],
-)
-def test_the_earlier_name_of_a_benchmark_still_runs_it(monkeypatch, earlier, name):
-    started = []
-    monkeypatch.setattr(bench, "machine", lambda: "two cores")
-    monkeypatch.setattr(bench, "alone", lambda name: started.append(name) or (0, ""))
-    assert bench.main([earlier, "imports"]) == 0
-    assert started == [name, "imports"]
-
-
-@pytest.mark.parametrize("name", [*RETIRED, "drawing", "interface", "restoring", "backup-restore"])
-def test_a_retired_benchmark_runs_nothing_and_says_where_its_check_is(benchmarks, monkeypatch, capsys, name):
-    monkeypatch.setattr(bench, "alone", lambda name: pytest.fail(f"{name} was run."))
-    assert bench.main([name]) == 0
-    [notice] = capsys.readouterr().err.splitlines()
-    folders = re.findall(r"tests/\S+", notice)
-    successors = re.findall(r"dev bench (\w+)", notice)
-    assert "is retired" in notice and folders + successors
-    assert all((ROOT / folder).is_dir() for folder in folders) and set(successors) <= set(benchmarks)
-
-
-@pytest.mark.parametrize("words", [["scoring", "--nation"], ["wall", "--against", "7e724e97"]])
-def test_a_retired_option_is_named_and_its_benchmark_still_runs(monkeypatch, capsys, words):
-    started = []
-    monkeypatch.setenv("BENCH_AGAINST", "")
-    monkeypatch.setattr(bench, "machine", lambda: "two cores")
-    monkeypatch.setattr(bench, "alone", lambda name: started.append(name) or (0, ""))
-    assert (bench.main(words), started) == (0, words[:1])
-    assert f"The option {words[1]} is retired" in capsys.readouterr().err
 
 
 def test_a_run_records_its_command_and_durations_and_keeps_the_results_beside_a_failure(monkeypatch, capsys):

@@ -29,8 +29,6 @@ from pathlib import Path
 from time import monotonic
 from typing import Any
 
-from tools.bench.retired import EARLIER_NAMES, NATION, RETIRED, list_notices
-
 FOLDER = Path(__file__).parent
 ROOT = FOLDER.parents[1]
 INSIDE = "--inside"
@@ -70,21 +68,17 @@ def main(words: list[str]) -> int:
     except ValueError as error:
         print(error, file=sys.stderr)
         return 2
-    for notice in list_notices(names, with_nation=NATION in words, with_commit=AGAINST in words):
-        print(notice, file=sys.stderr)
-    names = [name for name in names if name not in RETIRED]
     if JSON in words:
         return record(names, shlex.join(["./dev", "bench", *words]))
-    if names:
-        print(machine(), flush=True)
+    print(machine(), flush=True)
     return run_all(names).exit_code
 
 
 def read_names(words: list[str]) -> list[str]:
-    """Return today's names of the benchmarks that are asked for, including retired ones."""
-    names = [EARLIER_NAMES.get(word, word.replace("-", "_")) for word in words if word not in {JSON, NATION, COLD}]
+    """Return the names of the benchmarks that are asked for, or else all."""
+    names = [word.replace("-", "_") for word in words if word not in {JSON, COLD}]
     known = benchmarks()
-    if unknown := [name for name in names if name not in known and name not in RETIRED]:
+    if unknown := [name for name in names if name not in known]:
         raise ValueError(f"There is no benchmark {', '.join(unknown)}. There are: {', '.join(known)}.")
     return list(dict.fromkeys(names)) or known
 

@@ -25,8 +25,8 @@ class Section(NamedTuple):
 INTRODUCTION = """# Results of the benchmarks
 
 This page is for readers who want to check a figure. It lists every performance target with its method and its latest
-result. [Performance](../docs/operating/performance.md) summarises what one server carries, and
-[Benchmarks](../docs/developing/benchmarks.md) explains how to measure and how to generate this page.
+result. [Performance](../../docs/operating/performance.md) summarises what one server carries, and
+[Benchmarks](../../docs/developing/benchmarks.md) explains how to measure and how to generate this page.
 
 * The targets apply to a machine with two idle cores. The demo district has 955 branches and 23,298 people.
 * A target limits what somebody waits for. A row without a target is for information.
@@ -34,7 +34,7 @@ result. [Performance](../docs/operating/performance.md) summarises what one serv
   of the requests finish.
 * A ratio compares this version with an earlier commit in the same run. Below 1, this version is faster.
 
-The [glossary](../docs/using/glossary.md) explains terms such as duty, record and scheme."""
+The [glossary](../../docs/using/glossary.md) explains terms such as duty, record and scheme."""
 SECTIONS = {
     "pages": Section(
         "Single pages",

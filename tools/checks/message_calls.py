@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from jinja2 import nodes
 
-from tools.syntax import list_nodes, list_parts, parse_module, parse_template
+from tools.generate.syntax import list_nodes, list_parts, parse_module, parse_template
 
 PERCENT = "%"
 BRACES = "{}"

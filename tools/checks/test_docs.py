@@ -135,7 +135,7 @@ def test_every_file_that_is_named_exists(path):
     "name",
     [
         "tests/everywhere/burden_rules.yaml",
-        "tools/checks/external_assumptions.yaml",
+        "docs/developing/assumptions.yaml",
         "tests/everywhere/refusals/bad_input.yaml",
     ],
 )

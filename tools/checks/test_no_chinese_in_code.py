@@ -9,7 +9,7 @@ from django.utils import translation
 from django.utils.translation import gettext
 
 from tests.support.sources import list_sources
-from tools.syntax import parse_module
+from tools.generate.syntax import parse_module
 
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"
 CHINESE = re.compile("[\u4e00-\u9fff]+")

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 import pytest
 
 from tools.checks.catalogue import read_catalogue
+from tools.generate.syntax import list_nodes
 from tools.generate.update_messages import PACKAGE
-from tools.syntax import list_nodes
 
 # The retired words, with what to write. A word that has other meanings is listed in the phrases that have this one.
 RETIRED = {

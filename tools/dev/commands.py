@@ -86,6 +86,11 @@ def fix(words: list[str]) -> int:
     return schema or processes.call(BIN / "python", "-m", "tools.generate.update_indicators")
 
 
+def lock(words: list[str]) -> int:
+    """Write the lock files again. With --upgrade, they get the newest versions that pyproject.toml allows."""
+    return libraries.write_locks(words)
+
+
 def check(words: list[str]) -> int:
     """Run all checks, and return 1 if any of them failed."""
     libraries.install("dev")
@@ -96,5 +101,5 @@ def check(words: list[str]) -> int:
 
 FUNCTIONS: dict[str, Callable[[list[str]], int]] = {
     command.__name__: command
-    for command in (run, testing.test, check, fix, testing.lowest, seed, bench, simulate, soak, bundle, shell)
+    for command in (run, testing.test, check, fix, lock, testing.lowest, seed, bench, simulate, soak, bundle, shell)
 }

@@ -20,6 +20,13 @@ OWN_INDEX = re.compile(r"\.(index-url|no-index|proxy)=")  # This matches the out
 UV_INDEX_VARIABLES = ("UV_DEFAULT_INDEX", "UV_INDEX", "UV_INDEX_URL")
 # This matches the content of a uv.toml.
 UV_INDEX = re.compile(r"^\s*(\[\[index]]|(index|index-url|no-index)\s*=)", re.MULTILINE)
+LOCKS = {  # The sources of each lock file. Spark's follows the one by which it is constrained.
+    "base": "pyproject.toml --group build",
+    "dev": "pyproject.toml --group dev",
+    "installer": "--group installer",
+    "spark": "--group spark -c requirements/dev.txt --no-emit-package numpy --no-emit-package pyarrow",
+}
+LOCK_OPTIONS = ("--quiet", "--universal", "--generate-hashes", "--no-header", "--no-annotate")
 UV_SYSTEM_SETTINGS = Path("/etc/uv/uv.toml")
 
 
@@ -174,6 +181,18 @@ def pip(*words: str) -> None:
     quiet = [uv, "pip", words[0], "-q"] if uv else [BIN / "python", "-m", "pip", words[0], "-q"]
     if processes.call(*quiet, *words[1:], env={"PIP_DISABLE_PIP_VERSION_CHECK": "1"}):
         raise Stop(translate("The libraries could not be installed; the lines above say why."))
+
+
+def write_locks(options: list[str]) -> int:
+    """Write the lock files in requirements/ with uv, which gets `options` too, and return its exit code."""
+    uv = shutil.which("uv")
+    if not uv:
+        raise Stop(translate("Only uv can write the lock files. Install it, for example:  pipx install uv"))
+    for name, sources in LOCKS.items():
+        output = f"--output-file=requirements/{name}.txt"
+        if failure := processes.call(uv, "pip", "compile", *sources.split(), *LOCK_OPTIONS, output, *options):
+            return failure
+    return 0
 
 
 def get_spark() -> Path:

@@ -18,7 +18,7 @@ from babel.messages.extract import extract_from_dir
 from babel.messages.pofile import read_po, write_po
 from jinja2.ext import extract_from_ast
 
-from tools.syntax import list_nodes, parse_module, parse_template
+from tools.generate.syntax import list_nodes, parse_module, parse_template
 
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"
 CATALOGUE = PACKAGE / "locale" / "zh_Hans" / "LC_MESSAGES" / "django.po"

@@ -226,9 +226,9 @@ class Comparison:
 
     def words(self, lang: str) -> str:
         """Describe the comparison in the words of a rule, such as “适用于党委”, “2026年起” or “党员数不少于7”."""
-        test = self._include_bound()
+        test = self.include_bound()
         fact = self._get_fact()
-        listed = test._list_right(lang)
+        listed = test.list_right(lang)
         # “At least one” of something is worded by the fact's own phrase for having it.
         if fact and fact.present and (test.sign, test.right) == (">=", Literal(1)):
             return _say(fact.present, lang)
@@ -240,19 +240,19 @@ class Comparison:
 
     def asked(self, wanted: bool, lang: str) -> str:
         """Describe when the rule applies, such as “不少于7时适用”. If `wanted` is false, describe the negation."""
-        test = (self if wanted else self.negate())._include_bound()
+        test = (self if wanted else self.negate()).include_bound()
         fact = self._get_fact()
         if fact is None:
             return _say(("适用条件：{}", "condition: {}"), lang, test.words(lang))
         if fact.is_year and test.sign in OF_YEARS:
             return _say(("{}适用", "applies {}"), lang, test.words(lang))
-        return _say(ASKED[test.sign], lang, test._list_right(lang))
+        return _say(ASKED[test.sign], lang, test.list_right(lang))
 
     def negate(self) -> Comparison:
         """Return the comparison that holds when this one does not."""
         return replace(self, sign=OPPOSITES[self.sign])
 
-    def _include_bound(self) -> Comparison:
+    def include_bound(self) -> Comparison:
         """Turn “more than two” into “at least three”, as the numbers are whole."""
         if self.sign not in (">", "<") or not isinstance(self.right, Literal):
             return self
@@ -262,7 +262,7 @@ class Comparison:
         """Return the fact on the left side if the right side consists of literals, and otherwise None."""
         return self.left.fact if isinstance(self.left, Name) and isinstance(self.right, tuple | Literal) else None
 
-    def _list_right(self, lang: str) -> str:
+    def list_right(self, lang: str) -> str:
         terms = self.right if isinstance(self.right, tuple) else (self.right,)
         return localize(lang, zh="、", en=", ").join(term.words(lang, self._get_fact()) for term in terms)
 

@@ -12,6 +12,7 @@ from tests.support.response_texts import read_text
 from tests.support.site_routes import Address, addresses, locate
 
 enter()
+UUID = re.compile(r"\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
 TIME_OF_DAY = re.compile(r"\d\d:\d\d(:\d\d(\.\d+)?)?")
 
 

@@ -27,7 +27,7 @@ from taizhang.modules.dues.actions.reliefs import request_relief
 from taizhang.modules.dues.entries import PaymentEntry, ReliefEntry, RollEntry
 from taizhang.modules.experts.models import Expert
 from tests.everywhere.authorization.apps.merges import duplicate
-from tests.everywhere.authorization.sweeps import build_address, list_reading_routes
+from tests.everywhere.authorization.sweeps import UUID, build_address, list_reading_routes
 from tests.everywhere.authorization.world import World, world
 from tests.everywhere.invariants import moved_member
 from tests.everywhere.invariants.moved_member import EARLIER, KEPT, get_mover
@@ -37,7 +37,6 @@ from tests.support.factories.access import grant
 from tests.support.factories.orgs import SEED, id_number
 from tests.support.scenarios.district import actor
 from tests.support.site_routes import Address
-from tools.surface import UUID
 
 
 class Mark(NamedTuple):

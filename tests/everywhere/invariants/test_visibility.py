@@ -11,7 +11,7 @@ from django.db import transaction
 from django.test import Client
 
 from tests.domain.archives.conftest import as_text as as_text
-from tests.everywhere.authorization.sweeps import list_reading_routes, read
+from tests.everywhere.authorization.sweeps import UUID, list_reading_routes, read
 from tests.everywhere.invariants.marked_facts import BEFORE_THE_MOVES, MARKS
 from tests.everywhere.invariants.moved_member import EARLIER, KEPT, NEW, NEW_DUES, get_mover, record_in_new_branch
 from tests.everywhere.invariants.visibility_helpers import Reader, Reading, fetch, names_mover, on_day
@@ -20,7 +20,6 @@ from tests.everywhere.invariants.visibility_helpers import district_after_the_mo
 from tests.support.plugins.page_cache import clear_caches
 from tests.support.response_texts import BADGE, describe_difference
 from tests.support.scenarios.district import browser_of
-from tools.surface import UUID
 
 pytestmark = pytest.mark.slow
 # The former branch finds the moved member in these as of the earlier day. Today it cannot open her own pages.

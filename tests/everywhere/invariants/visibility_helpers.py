@@ -32,7 +32,7 @@ from taizhang.domain.reports.documents import find_kinds
 from taizhang.domain.reports.fields.scope import DocumentSubject
 from taizhang.domain.reports.figures import find_sources
 from tests.everywhere.authorization.apps.merges import duplicate
-from tests.everywhere.authorization.sweeps import TIME_OF_DAY, add_query, list_reading_routes
+from tests.everywhere.authorization.sweeps import TIME_OF_DAY, UUID, add_query, list_reading_routes
 from tests.everywhere.invariants.marked_facts import (
     BEFORE_THE_MOVES,
     MARKS,
@@ -46,7 +46,6 @@ from tests.support.factories.filling import blank_form, upload
 from tests.support.response_texts import read_office_file, read_text
 from tests.support.scenarios.district import actor, browser_of, seen_lately
 from tests.support.snapshots import once_built
-from tools.surface import UUID
 
 PERSONAL_TABLES = re.compile(r'"orgs_person"\."name"|"(dues_|appraisal_|registers_entry)')
 NOW = local_time(f"{TODAY} 14:00")

@@ -103,6 +103,16 @@ def test_no_more_test_processes_run_than_there_are_cores(cores, count, commands,
     assert f"--numprocesses={count}" in commands.ran[-1]
 
 
+def test_an_upgrade_renews_every_lock_file(machine, commands):
+    with pytest.raises(Stop, match="install uv"):
+        dev.lock(["--upgrade"])
+    machine.add("uv")
+    assert dev.lock(["--upgrade"]) == 0
+    written = {word for command in commands.ran for word in command if word.startswith("--output-file=")}
+    assert written == {f"--output-file=requirements/{path.name}" for path in (ROOT / "requirements").iterdir()}
+    assert all("--upgrade" in command for command in commands.ran)
+
+
 def test_the_lowest_versions_are_tried_in_an_environment_of_their_own(machine, commands):
     place = machine.add(".venv/lowest/bin/pytest").parents[1]
     with pytest.raises(Stop, match="install uv"):

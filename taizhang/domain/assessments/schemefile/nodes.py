@@ -103,7 +103,7 @@ class TreeReader:
             node: Node = read_leaf(LeafContext(cursor, code, name, at.period, self.measures))
         else:
             node = _read_branch(kind, self, cursor, _NodeName(code, name), below)
-        self._check_unique_code(cursor, code, node)
+        self.check_unique_code(cursor, code, node)
         return node
 
     def note(self, cursor: Cursor, own: str, above: Basis | None) -> None:
@@ -126,7 +126,7 @@ class TreeReader:
         self.collected.bases[code] = basis
         return basis
 
-    def _check_unique_code(self, cursor: Cursor, code: str, node: Node) -> None:
+    def check_unique_code(self, cursor: Cursor, code: str, node: Node) -> None:
         """Log a problem if `code` is already used for a different indicator than `node`.
 
         Trees with more than `MAX_NODES` nodes are not compared, because that could take very long. They are refused for
@@ -348,7 +348,7 @@ def _amounts(reader: TreeReader, cursor: Cursor, at: NodeContext) -> tuple[Amoun
         _refuse_weight(item)
         leaf = read_amount(LeafContext(item, code, name, at.period, reader.measures, amount=True))
         reader.note(item, code, at.basis)
-        reader._check_unique_code(item, code, leaf)
+        reader.check_unique_code(item, code, leaf)
         leaves.append(leaf)
     return tuple(leaves)
 
@@ -381,7 +381,7 @@ def _institutions(reader: TreeReader, cursor: Cursor, node_name: _NodeName, at: 
     ]
     for _weight, leaf in leaves:
         reader.collected.bases.setdefault(leaf.code, at.basis)
-        reader._check_unique_code(cursor, leaf.code, leaf)
+        reader.check_unique_code(cursor, leaf.code, leaf)
     return Weighted(node_name.code, node_name.name, tuple(leaves), _out_of(cursor))
 
 

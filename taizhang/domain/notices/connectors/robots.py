@@ -1,6 +1,6 @@
 """Send text messages to group chats through the bots (robots) of WeCom, DingTalk and Feishu.
 
-The sources for their formats are listed in tools/checks/external_assumptions.yaml. All three report errors with HTTP
+The sources for their formats are listed in docs/developing/assumptions.yaml. All three report errors with HTTP
 200 and a code in the body.
 """
 

@@ -1,7 +1,7 @@
 """Classify a server's refusal by its text, where its code does not show whether it is temporary.
 
 Providers in China answer 550 both to a mailbox that does not exist and to a sender who writes too often. The sources of
-these wordings are listed in tools/checks/external_assumptions.yaml.
+these wordings are listed in docs/developing/assumptions.yaml.
 """
 
 import re

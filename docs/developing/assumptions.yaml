@@ -1,6 +1,5 @@
 # What the code takes for granted of services, formats and libraries that others make: the assumption, where they say so,
 # the code that relies on it and the tests that hold it. Read the source again before you change that code.
-# tools/checks/test_external_assumptions.py finds what lacks a row.
 E-mail:
   assumption: >-
     providers put mail off with 5yz too, at any stage (“550 Ip frequency limited”), in UTF-8 or GBK; only 5.1.1 and its
