@@ -219,6 +219,12 @@
 -- Migration: procrastinate.0039_pre_priority_lock_fetch_job aba2087cb2b6
 -- Migration: procrastinate.0040_pre_retry_failed_job f6d2a552fbbc
 -- Migration: procrastinate.0041_post_retry_failed_job 2c8dc359b303
+-- Migration: procrastinate.0042_pre_fetch_job_skip_null_lock 75070394e643
+-- Migration: procrastinate.0043_pre_add_lock_mode 59a456cf7388
+-- Migration: procrastinate.0044_post_add_lock_mode bd68388953a7
+-- Migration: procrastinate.0045_pre_retry_job_fail_on_queueing_lock_conflict 042927a746fe
+-- Migration: procrastinate.0046_pre_add_todo_doing_lock_index 360b131e3b22
+-- Migration: procrastinate.0047_post_drop_id_lock_index d6da11d41ccb
 -- Migration: records.0001_initial 94baa9d317cf
 -- Migration: records.0001_squashed_0008_who_is_named f6d89b008461
 -- Migration: records.0002_guest_names 1972ed616422
@@ -308,14 +314,20 @@ CREATE TYPE procrastinate_job_status AS ENUM (
     'aborted'
 );
 
-CREATE TYPE procrastinate_job_to_defer_v1 AS (
+CREATE TYPE procrastinate_lock_mode AS ENUM (
+    'ordered',
+    'mutex'
+);
+
+CREATE TYPE procrastinate_job_to_defer_v2 AS (
 	queue_name character varying,
 	task_name character varying,
 	priority integer,
 	lock text,
 	queueing_lock text,
 	args jsonb,
-	scheduled_at timestamp with time zone
+	scheduled_at timestamp with time zone,
+	lock_mode procrastinate_lock_mode
 );
 
 CREATE FUNCTION procrastinate_cancel_job_v1(job_id bigint, abort boolean, delete_job boolean) RETURNS bigint
@@ -349,18 +361,19 @@ BEGIN
 END;
 $$;
 
-CREATE FUNCTION procrastinate_defer_jobs_v1(jobs procrastinate_job_to_defer_v1[]) RETURNS bigint[]
+CREATE FUNCTION procrastinate_defer_jobs_v2(jobs procrastinate_job_to_defer_v2[]) RETURNS bigint[]
     LANGUAGE plpgsql
     AS $$
 DECLARE
     job_ids bigint[];
 BEGIN
     WITH inserted_jobs AS (
-        INSERT INTO procrastinate_jobs (queue_name, task_name, priority, lock, queueing_lock, args, scheduled_at)
+        INSERT INTO procrastinate_jobs (queue_name, task_name, priority, lock, lock_mode, queueing_lock, args, scheduled_at)
         SELECT (job).queue_name,
                (job).task_name,
                (job).priority,
                (job).lock,
+               COALESCE((job).lock_mode, 'ordered'),
                (job).queueing_lock,
                (job).args,
                (job).scheduled_at
@@ -373,7 +386,7 @@ BEGIN
 END;
 $$;
 
-CREATE FUNCTION procrastinate_defer_periodic_job_v2(_queue_name character varying, _lock character varying, _queueing_lock character varying, _task_name character varying, _priority integer, _periodic_id character varying, _defer_timestamp bigint, _args jsonb) RETURNS bigint
+CREATE FUNCTION procrastinate_defer_periodic_job_v3(_queue_name character varying, _lock character varying, _lock_mode procrastinate_lock_mode, _queueing_lock character varying, _task_name character varying, _priority integer, _periodic_id character varying, _defer_timestamp bigint, _args jsonb) RETURNS bigint
     LANGUAGE plpgsql
     AS $$
 DECLARE
@@ -393,7 +406,7 @@ BEGIN
     UPDATE procrastinate_periodic_defers
         SET job_id = (
             SELECT COALESCE((
-                SELECT unnest(procrastinate_defer_jobs_v1(
+                SELECT unnest(procrastinate_defer_jobs_v2(
                     ARRAY[
                         ROW(
                             _queue_name,
@@ -402,9 +415,10 @@ BEGIN
                             _lock,
                             _queueing_lock,
                             _args,
-                            NULL::timestamptz
+                            NULL::timestamptz,
+                            COALESCE(_lock_mode, 'ordered')
                         )
-                    ]::procrastinate_job_to_defer_v1[]
+                    ]::procrastinate_job_to_defer_v2[]
                 ))
             ), NULL)
         )
@@ -441,6 +455,7 @@ CREATE TABLE procrastinate_jobs (
     priority integer DEFAULT 0 NOT NULL,
     abort_requested boolean DEFAULT false NOT NULL,
     worker_id bigint,
+    lock_mode procrastinate_lock_mode DEFAULT 'ordered'::procrastinate_lock_mode NOT NULL,
     CONSTRAINT check_not_todo_abort_requested CHECK ((NOT ((status = 'todo'::procrastinate_job_status) AND (abort_requested = true))))
 );
 
@@ -454,29 +469,44 @@ BEGIN
         SELECT jobs.*
             FROM procrastinate_jobs AS jobs
             WHERE
-                -- reject the job if its lock has earlier or higher priority jobs
-                NOT EXISTS (
-                    SELECT 1
-                        FROM procrastinate_jobs AS other_jobs
-                        WHERE
-                            jobs.lock IS NOT NULL
-                            AND other_jobs.lock = jobs.lock
-                            AND (
-                                -- job with same lock is already running
-                                other_jobs.status = 'doing'
-                                OR
-                                -- job with same lock is waiting and has higher priority (or same priority but was queued first)
-                                (
-                                    other_jobs.status = 'todo'
-                                    AND (
-                                        other_jobs.priority > jobs.priority
-                                        OR (
-                                        other_jobs.priority = jobs.priority
-                                        AND other_jobs.id < jobs.id
+                -- reject the job if its lock has earlier or higher priority jobs.
+                -- Jobs without a lock are accepted before the subquery is considered:
+                -- keeping "jobs.lock IS NOT NULL" inside the subquery lets Postgres
+                -- plan a nested loop that scans every other job for each NULL-lock job.
+                (
+                    jobs.lock IS NULL
+                    OR NOT EXISTS (
+                        SELECT 1
+                            FROM procrastinate_jobs AS other_jobs
+                            WHERE
+                                other_jobs.lock = jobs.lock
+                                AND (
+                                    -- job with same lock is already running
+                                    other_jobs.status = 'doing'
+                                    OR
+                                    -- job with same lock is waiting and has higher priority (or same priority but was queued first).
+                                    -- A waiting 'mutex' job only counts once it is due, so a job scheduled for later steps
+                                    -- aside; an 'ordered' job always counts, which keeps the jobs sharing its lock in order.
+                                    -- Workers fetching as a 'mutex' job becomes due can disagree on this, as now() differs
+                                    -- per transaction, and pick two jobs sharing a lock: procrastinate_jobs_lock_idx_v1
+                                    -- then refuses the second one, which the caller treats as finding no job.
+                                    (
+                                        other_jobs.status = 'todo'
+                                        AND (
+                                            other_jobs.lock_mode = 'ordered'
+                                            OR other_jobs.scheduled_at IS NULL
+                                            OR other_jobs.scheduled_at <= now()
+                                        )
+                                        AND (
+                                            other_jobs.priority > jobs.priority
+                                            OR (
+                                            other_jobs.priority = jobs.priority
+                                            AND other_jobs.id < jobs.id
+                                            )
                                         )
                                     )
                                 )
-                            )
+                    )
                 )
                 AND jobs.status = 'todo'
                 AND (target_queue_names IS NULL OR jobs.queue_name = ANY( target_queue_names ))
@@ -622,15 +652,30 @@ BEGIN
         WHERE id = job_id AND status = 'doing'
         RETURNING id INTO _job_id;
     ELSE
-        UPDATE procrastinate_jobs
-        SET status = 'todo'::procrastinate_job_status,
-            attempts = attempts + 1,
-            scheduled_at = retry_at,
-            priority = COALESCE(new_priority, priority),
-            queue_name = COALESCE(new_queue_name, queue_name),
-            lock = COALESCE(new_lock, lock)
-        WHERE id = job_id AND status IN ('doing', 'failed')
-        RETURNING id INTO _job_id;
+        BEGIN
+            UPDATE procrastinate_jobs
+            SET status = 'todo'::procrastinate_job_status,
+                attempts = attempts + 1,
+                scheduled_at = retry_at,
+                priority = COALESCE(new_priority, priority),
+                queue_name = COALESCE(new_queue_name, queue_name),
+                lock = COALESCE(new_lock, lock)
+            WHERE id = job_id AND status IN ('doing', 'failed')
+            RETURNING id INTO _job_id;
+        EXCEPTION WHEN unique_violation THEN
+            -- Another job with the same queueing lock is already waiting in "todo",
+            -- and it will do the same work. A "doing" job that cannot be retried
+            -- is closed as failed, otherwise it would keep its lock forever.
+            -- A "failed" job holds no lock, so the error is raised as before.
+            IF _current_status IS DISTINCT FROM 'doing' THEN
+                RAISE;
+            END IF;
+            UPDATE procrastinate_jobs
+            SET status = 'failed'::procrastinate_job_status,
+                attempts = attempts + 1
+            WHERE id = job_id AND status = 'doing'
+            RETURNING id INTO _job_id;
+        END;
     END IF;
 
     IF _job_id IS NULL THEN
@@ -5809,8 +5854,6 @@ CREATE INDEX preferences_tour_account_id_9de36174 ON preferences_tour USING btre
 
 CREATE INDEX procrastinate_events_job_id_fkey_v1 ON procrastinate_events USING btree (job_id);
 
-CREATE INDEX procrastinate_jobs_id_lock_idx_v1 ON procrastinate_jobs USING btree (id, lock) WHERE (status = ANY (ARRAY['todo'::procrastinate_job_status, 'doing'::procrastinate_job_status]));
-
 CREATE UNIQUE INDEX procrastinate_jobs_lock_idx_v1 ON procrastinate_jobs USING btree (lock) WHERE (status = 'doing'::procrastinate_job_status);
 
 CREATE INDEX procrastinate_jobs_priority_idx_v1 ON procrastinate_jobs USING btree (priority DESC, id) WHERE (status = 'todo'::procrastinate_job_status);
@@ -5818,6 +5861,8 @@ CREATE INDEX procrastinate_jobs_priority_idx_v1 ON procrastinate_jobs USING btre
 CREATE INDEX procrastinate_jobs_queue_name_idx_v1 ON procrastinate_jobs USING btree (queue_name);
 
 CREATE UNIQUE INDEX procrastinate_jobs_queueing_lock_idx_v1 ON procrastinate_jobs USING btree (queueing_lock) WHERE (status = 'todo'::procrastinate_job_status);
+
+CREATE INDEX procrastinate_jobs_todo_doing_lock_idx_v1 ON procrastinate_jobs USING btree (lock) WHERE (status = ANY (ARRAY['todo'::procrastinate_job_status, 'doing'::procrastinate_job_status]));
 
 CREATE INDEX procrastinate_periodic_defers_job_id_fkey_v1 ON procrastinate_periodic_defers USING btree (job_id);
 

@@ -403,7 +403,7 @@ def _scalar(event: Any) -> bool | int | str | None:
     # An unquoted number in full-width digits is read as a number too.
     if event.implicit[0] and text[:1] in _FULL_WIDTH_DIGITS and text.isdecimal():
         text = unicodedata.normalize("NFKC", text)
-    tag = _RESOLVER.resolve(yaml.ScalarNode, text, event.implicit)  # type: ignore[no-untyped-call]
+    tag = _RESOLVER.resolve(yaml.ScalarNode, text, event.implicit)
     if tag == f"{_TAGS}null":
         return None
     # YAML would also take yes, no, on and off for booleans. They stay text.

@@ -81,7 +81,7 @@ class Anomaly(AppendOnly):
     since = models.DateField(null=True)  # For late records, the day from which they count as late.
     noticed_at = models.DateTimeField()
 
-    objects = AnomalyQuerySet.as_manager()  # type: ignore[misc, assignment]
+    objects = AnomalyQuerySet.as_manager()  # type: ignore[misc]
 
     class Meta:
         ordering = ("-happened_on", "-id")

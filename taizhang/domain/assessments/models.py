@@ -161,7 +161,7 @@ class Result(AppendOnly):
     rank = models.PositiveIntegerField(null=True)  # The rank within the organisation's group, or null in a small group.
     group_size = models.PositiveIntegerField()
 
-    objects = ResultQuerySet.as_manager()  # type: ignore[misc, assignment]
+    objects = ResultQuerySet.as_manager()  # type: ignore[misc]
 
     class Meta:
         ordering = ("assessment", "path")

@@ -9,8 +9,7 @@ from operator import add, or_
 from typing import Any, NamedTuple, TypeAlias
 from uuid import UUID
 
-from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.expressions import Combinable
+from django.db.models import Count, Expression, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce
 
 from taizhang.core.cache import SUBTREE, cached, cached_as
@@ -191,7 +190,7 @@ def find_left_waiting(office_id: UUID, on: date) -> tuple[QuerySet[Any], QuerySe
     return records, explanations
 
 
-def count_left_waiting(on: date, office: str) -> Combinable:
+def count_left_waiting(on: date, office: str) -> Expression:
     """Return an expression that counts the records and explanations that have waited for an office for over a week.
 
     `office` names the outer query's column with the office's ID.

@@ -9,10 +9,10 @@ from weakref import WeakKeyDictionary
 
 from django.utils.functional import cached_property
 from django.utils.module_loading import autodiscover_modules
-from django.utils.translation import get_language
 
 from taizhang.core.cache import UNKNOWN_STATE, Reads, are_current, is_caching, watch_reads
 from taizhang.core.cache_states import States
+from taizhang.core.language import active_language
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_validities, list_published_rules
 from taizhang.domain.duties.programmes import Validities
@@ -121,7 +121,7 @@ class Catalogue:
         """Return the statistical subjects that `provider` builds, reusing them while its inputs are unchanged."""
         # Loading the packs now lets every subject read them without the watcher in `_build` noticing.
         _validities = self.validities
-        basis = SubjectEdition(self.on, self.named_on, get_language(), self._pack_reads.states)
+        basis = SubjectEdition(self.on, self.named_on, active_language(), self._pack_reads.states)
         latest = _LATEST_BUILDS.get(provider)
         if latest and latest.basis == basis and is_caching() and are_current(latest.own_states):
             return latest.subjects

@@ -83,7 +83,7 @@ class PointEntry(AppendOnly):
     # The entry of a duplicate person that this entry replaces after a merge.
     carries = models.ForeignKey("self", models.PROTECT, null=True, related_name="+", db_index=False)
 
-    objects = EntryQuerySet.as_manager()  # type: ignore[misc, assignment]
+    objects = EntryQuerySet.as_manager()  # type: ignore[misc]
 
     class Meta:
         ordering = ("-happened_on", "-id")

@@ -92,7 +92,7 @@ class RecordEffects:
     def read(cls, activity: Activity, duty_ids: Collection[UUID], decision_ids: Collection[UUID], by: Actor) -> Self:
         """Read the record's current files, points and hours, and the outcomes of the given duties and decisions."""
         duties = Duty.objects.filter(Q(pk__in=duty_ids) | Q(source_id__in=decision_ids))
-        duties = duties.annotate(outcome=select_outcome(by.on)).order_by("due_on", "institution", "title")
+        duties = duties.annotate(outcome=select_outcome(by.on)).order_by("due_on", "institution", "title")  # type: ignore[no-redef]
         rows = duties.values_list("pk", "source_id", "institution", "occurrence", "title", "outcome")
         entries = PointEntry.objects.active().filter(source_id=activity.pk).order_by()
         hours = count_hours(activity) or Decimal(0)

@@ -20,7 +20,7 @@ def _read_sheet(book: CalamineWorkbook, metadata: Any) -> Sheet:
     hidden = metadata.visible is not SheetVisibleEnum.Visible
     if str(metadata.typ) != "SheetTypeEnum.WorkSheet":
         return Sheet(metadata.name, [], hidden=True)
-    sheet = book.get_sheet_by_name(metadata.name)
+    sheet = book.get_sheet_by_name(metadata.name, load_merged_cells=True)
     if sheet.total_height > MOST_ROWS + 1:
         raise too_many_rows()
     if sheet.total_width > MOST_COLUMNS:

@@ -10,8 +10,9 @@ from uuid import UUID
 
 from django.db.models import Count, F, Q, QuerySet, Value
 from django.urls import reverse
-from django.utils.translation import get_language, gettext, pgettext
+from django.utils.translation import gettext, pgettext
 
+from taizhang.core.language import active_language
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.duties.packs import find_pack
@@ -199,7 +200,7 @@ def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
     for held_on, code, is_left_out, has_vote in sorted(stood.union(left_out, all=True)):
         if is_left_out:
             part = gettext("Not counted") if has_vote else gettext("Without a vote")
-            rows.append((held_on, part, grounds[code].name.words(get_language())))
+            rows.append((held_on, part, grounds[code].name.words(active_language())))
         else:
             rows.append((held_on, gettext("Candidates"), str(Contest(code).label)))
     yield Sheet(

@@ -10,9 +10,10 @@ from typing import Any
 from uuid import UUID
 
 from django import forms
-from django.utils.translation import get_language, gettext
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import active_language
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.records.attendance import PRESENCE_LABELS
@@ -109,7 +110,7 @@ class ExclusionsForm(forms.Form):
         choices = [(COUNTED, gettext("is counted"))]
         for ground in self.known.values():
             effect = gettext("Not counted") if ground.has_vote else gettext("Without a vote")
-            choices.append((ground.code, f"{effect}{gettext(': ')}{ground.name.words(get_language())}"))
+            choices.append((ground.code, f"{effect}{gettext(': ')}{ground.name.words(active_language())}"))
         for member in map(proceedings.members.__getitem__, proceedings.voters):
             hint = gettext("In the register: {remark}").format(remark=why(member.remark)) if member.remark else ""
             self.fields[str(member.id)] = forms.ChoiceField(label=member.label, choices=choices, help_text=hint)

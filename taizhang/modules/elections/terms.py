@@ -3,8 +3,7 @@
 from datetime import date
 from typing import Any
 
-from django.db.models import DateField, F, Func, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.expressions import Combinable
+from django.db.models import DateField, Expression, F, Func, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce
 
 from taizhang.domain.orgs.kinds import Kind
@@ -28,7 +27,7 @@ class AddMonths(Func):
     output_field = DateField()
 
 
-def with_term_ends(places: QuerySet[Placement], elected_on: Combinable = LAST_ELECTION) -> QuerySet[Any]:
+def with_term_ends(places: QuerySet[Placement], elected_on: Expression | F = LAST_ELECTION) -> QuerySet[Any]:
     """Annotate placements with `elected_on`, `term_ends_on` and `reminder_on`.
 
     Temporary branches are left out, because they hold no elections.

@@ -3,9 +3,10 @@
 from collections.abc import Mapping
 from datetime import date
 
-from django.utils.translation import get_language, pgettext_lazy
+from django.utils.translation import pgettext_lazy
 from django_stubs_ext import StrPromise
 
+from taizhang.core.language import active_language
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.kernel.measures import Measure
 from taizhang.modules.surveys.models import Survey
@@ -28,4 +29,4 @@ def describe_stage(survey: Survey, today: date) -> tuple[str, str]:
 
 def format_share(share: Measure | None) -> str:
     """Format a share as a percentage, or return "" for None."""
-    return "" if share is None else share.percent(get_language())
+    return "" if share is None else share.percent(active_language())

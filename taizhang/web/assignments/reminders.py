@@ -15,7 +15,7 @@ def write_assignment_reminder(assignment: Assignment, duties: DutyQuerySet) -> s
 
     The message names no people. Return "" if there are no such organisations, or too many to list.
     """
-    ordered: Any = duties.order_by("org_path")  # type: ignore[misc]  # an annotation
+    ordered: Any = duties.order_by("org_path")
     names = [name for name in ordered.values_list("org_name", flat=True)[: MOST_LISTED + 1] if name]
     request = gettext("These are not done yet. Please do it by {day}:")
     return number_lines(f"{assignment}\n{request.format(day=format_day(assignment.due_on, 'short'))}", names)

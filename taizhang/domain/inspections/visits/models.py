@@ -412,7 +412,7 @@ class Recount(AppendOnly):
     person = models.ForeignKey("orgs.Person", models.PROTECT, related_name="recounts")
     received_at = models.DateTimeField()
 
-    objects = RecountQuerySet.as_manager()  # type: ignore[misc, assignment]
+    objects = RecountQuerySet.as_manager()  # type: ignore[misc]
 
     class Meta:
         ordering = ("-visited_on", "-id")

@@ -106,7 +106,7 @@ def count_duties(asked: Asked, requirement: str, state: str) -> Reply:
         note = f"{duty_name(duty, pack)} · {format_period(duty.occurrence)} · {name_state(duty, page.on)}"
         return Result(duty.org_name, note, reverse("duties:duty", args=[duty.pk]))
 
-    ordered = with_state(rows, page.on).order_by("due_on", "org_path", "pk")  # type: ignore[misc]  # an annotation
+    ordered = with_state(rows, page.on).order_by("due_on", "org_path", "pk")
     return Reply(
         _describe_counts(state, counts),
         url,
