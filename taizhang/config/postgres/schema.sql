@@ -145,6 +145,7 @@
 -- Migration: notices.0014_plain_labels aa75582f73bd
 -- Migration: notices.0015_events_for_programs 89b9b384c19f
 -- Migration: notices.0016_kinds_without_migrations 8341a49a4a75
+-- Migration: notices.0017_links_to_removed_pages 369519ffd639
 -- Migration: oddities.0001_initial 68635c4e8121
 -- Migration: oddities.0002_anomaly 110717a3ab68
 -- Migration: orgs.0001_initial d4caae8eaefe
