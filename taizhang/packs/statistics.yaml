@@ -122,16 +122,6 @@ required: [
   before, recruited, moved_in, moved_out, left, total, formal, probationary, male, female, minority, floating,
   graduate, bachelor, college, secondary, primary, joined1949, joined1978, joined2012, joinednow,
 ]
-# The columns of the sheet 年报 in the order of version 0.12, for programs that read them by position.
-former_order: [
-  before, recruited, moved_in, moved_out, left, total, formal, probationary, male, female, minority, floating,
-  age30, age40, age50, age60, age61, graduate, bachelor, college, secondary, primary,
-  joined1949, joined1978, joined2012, joinednow, restored, died, left_party, suspended,
-  job_worker, job_farmer, job_professional, job_manager, job_official, job_student, job_other, job_retired,
-  job_unclassified, entered, sex_unknown, minority_unknown,
-  age_to30, age_31_35, age_36_40, age_41_45, age_46_50, age_51_55, age_56_60, age_from61, age_unknown,
-  schooling_unknown, joined_unknown,
-]
 checks:
   - {whole: total, parts: [before, recruited, moved_in, restored, entered], less: [moved_out, died, left_party, suspended, left]}
   - {whole: total, parts: [formal, probationary]}

@@ -30,7 +30,6 @@ from taizhang.web.indicators.lookups import TableRequest
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.orgs.figures import OrganizationFigures
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.former_layouts import asks_for_former_layout
 from taizhang.web.ui.lists.exports import print_response, workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.locked_periods import get_lock_note, show_as_locked
@@ -65,7 +64,6 @@ TOTALS = (
     (DUTIES, _("Waived"), "duties.waived", ""),
 )
 UNRATED = "gatherings.unrated"
-NOT_IN_FORMER_LAYOUT = ("duties.made_up", "duties.entered_late")
 OF_EACH_REQUIREMENT = ("gatherings.held", "duties.rate", "duties.later", "duties.waived")
 LIGHTS = {
     Light.GREEN: pgettext_lazy("light", "Green"),
@@ -121,9 +119,8 @@ def _list_indicators(inquiry: TableRequest) -> Iterator[SummaryLine]:
     pack = find_pack(tree_day(inquiry.request))
     rules = (*list_requirements(inquiry.catalogue), *(pack.institutions if pack else ()))
     names = {rule.code: in_words(rule.name) for rule in rules}
-    is_former_layout = asks_for_former_layout(inquiry.request)
     numbers = _calculate_numbers(inquiry, names)
-    for part, label, code, whole_code in _choose_totals(numbers, is_former_layout=is_former_layout):
+    for part, label, code, whole_code in _choose_totals(numbers):
         whole = numbers[whole_code].part if whole_code else None
         yield _build_line(part, label, numbers[code], whole, numbers)
     for code, name in names.items():
@@ -149,16 +146,12 @@ def _calculate_numbers(inquiry: TableRequest, requirements: Iterable[str]) -> di
     return {code: calculation.read(term, inquiry.days) for code, term in terms.items()}
 
 
-def _choose_totals(
-    numbers: Mapping[str, Number], *, is_former_layout: bool
-) -> list[tuple[StrOrPromise, StrOrPromise, str, str]]:
+def _choose_totals(numbers: Mapping[str, Number]) -> list[tuple[StrOrPromise, StrOrPromise, str, str]]:
     """List the total lines of the exported summary, in the format of `TOTALS`.
 
-    Unless `is_former_layout` is set, extra lines are added for any duties that an office has judged (for example as
-    doubtful or false), and for any gatherings that are excluded from the attendance rate.
+    Extra lines are added for any duties that an office has judged (for example as doubtful or false), and for any
+    gatherings that are excluded from the attendance rate.
     """
-    if is_former_layout:
-        return [line for line in TOTALS if line[2] not in NOT_IN_FORMER_LAYOUT]
     totals: list[tuple[StrOrPromise, StrOrPromise, str, str]] = list(TOTALS)
     for outcome in JUDGED_KINDS:
         if numbers[f"duties.{outcome}"].part:

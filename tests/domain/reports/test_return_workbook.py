@@ -93,13 +93,3 @@ def test_the_layout_of_an_earlier_version_is_read(numbers, tmp_path):
     sheet.append(["E", "东街", *numbers.values()])
     book.save(tmp_path / "return.xlsx")
     assert read_return_workbook(tmp_path / "return.xlsx") == build_return(numbers)
-
-
-def test_the_former_layout_has_the_columns_where_version_0_12_had_them(tmp_path):
-    counted = build_return(FIRST_COLUMNS | LATER_COLUMNS | ORGANIZATIONS)
-    file = tmp_path / "return.xlsx"
-    file.write_bytes(write_return_workbook(counted, former=True))
-    sheet = openpyxl.load_workbook(file)["年报"]
-    assert (sheet["H3"].value, sheet["I3"].value, sheet.max_column) == ("本年底总数", "正式党员", 55)
-    assert [cell.value for cell in sheet[5][2:] if cell.value] == [*FIRST_COLUMNS.values(), *LATER_COLUMNS.values()]
-    assert read_return_workbook(file).digest == counted.digest

@@ -44,9 +44,7 @@ def test_paper_and_workbook_hold_the_same_lines(life, signed_in):
     present = sum(row.present for row in Activity.objects.filter(organization=life.first, held_on__month=5))
     assert lines["其中：审核通过"] == (1, 2, 0.5)
     assert lines["到会人次（占应到）"][:2] == (present, present + 1)
-    former = read_sheet(client, f"{MAY}&layout=lines&version=0.12")
-    assert (sheet["B9"].value, former["B9"].value, sheet.max_row - former.max_row) == ("补开", "逾期", 2)
-    assert client.get(f"{MAY}&layout=lines&version=0.13&format=xlsx").status_code == 422
+    assert sheet["B9"].value == "补开"
     paper = client.get(f"{MAY}&layout=lines&format=print").text
     assert [what for what in ("2018年5月", *lines) if what not in paper] == []
 

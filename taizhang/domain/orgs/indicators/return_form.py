@@ -90,7 +90,6 @@ class ReturnForm:
     tables: tuple[ReturnTable, ...]
     checks: tuple[SumCheck, ...]
     required: tuple[str, ...]  # The columns that an imported workbook must have.
-    former_order: tuple[str, ...]  # The member columns in the order in which version 0.12 exported them.
     editions: tuple[str, ...] = ()
 
     @cached_property
@@ -142,14 +141,12 @@ def compare_with_last_year(numbers: Numbers, last_year: Mapping[str, int]) -> It
 
 
 def _read_form(root: Cursor) -> ReturnForm:
-    root.keys("statistics", "tables", "required", "former_order", "checks", optional=("editions",))
+    root.keys("statistics", "tables", "required", "checks", optional=("editions",))
     tables = tuple(table for cursor in root.at("tables").items(1) for table in _read_tables(cursor))
     known = [column.code for table in tables for column in table.columns]
     checks = tuple(_read_check(cursor, known) for cursor in root.at("checks").items())
     editions = tuple(cursor.text(40) for cursor in root.at("editions").items()) if root.at("editions").given else ()
-    return ReturnForm(
-        tables, checks, root.at("required").choices(known), root.at("former_order").choices(known), editions
-    )
+    return ReturnForm(tables, checks, root.at("required").choices(known), editions)
 
 
 def _read_tables(place: Cursor) -> Iterator[ReturnTable]:

@@ -20,7 +20,7 @@ from datetime import date
 from decimal import Decimal
 from hashlib import sha256
 from io import BytesIO
-from itertools import chain, groupby
+from itertools import chain
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -120,17 +120,15 @@ class AnnualReturnView(NamedTuple):
         return any(number != self.sheet.lines[0].numbers.get(code, 0) for code, number in saved.items())
 
 
-def write_return_workbook(sheet: ReturnSheet, *, empty: bool = False, former: bool = False) -> bytes:
+def write_return_workbook(sheet: ReturnSheet, *, empty: bool = False) -> bytes:
     """Write an annual return as an Excel workbook.
 
-    With `empty`, it has only headings and organisations, to be filled in elsewhere. With `former`, the columns are in
-    the order of version 0.12.
+    With `empty`, it has only headings and organisations, to be filled in elsewhere.
     """
     file = BytesIO()
     book = create_workbook(file, constant_memory=False, in_memory=True)
     for subject, name in SHEET_NAMES.items():
-        tables = _arrange_as_formerly() if former and subject is ReturnSubject.MEMBERS else _arrange_tables(subject)
-        _write_sheet(book, book.add_worksheet(name), sheet, tables, empty=empty)
+        _write_sheet(book, book.add_worksheet(name), sheet, _arrange_tables(subject), empty=empty)
     mark = book.add_worksheet(CHECK_MARK)
     for row, value in enumerate((sheet.office, str(sheet.year), "" if empty else sheet.digest)):
         mark.write_string(row, 0, value)
@@ -193,16 +191,6 @@ def _arrange_tables(subject: ReturnSubject) -> list[ReturnTable]:
     """Return the annual return's tables about `subject`, with those shown on the web page before the hidden ones."""
     tables = [table for table in load_return_form().tables if table.columns[0].subject is subject]
     return sorted(tables, key=lambda table: not table.is_shown)
-
-
-def _arrange_as_formerly() -> list[ReturnTable]:
-    """Return the tables of members in their former order, in which some are split into several parts."""
-    form = load_return_form()
-    tables = {column.code: table for table in form.tables for column in table.columns}
-    return [
-        replace(table, columns=tuple(form.columns[code] for code in codes), is_shown=True)
-        for table, codes in groupby(form.former_order, key=lambda code: tables[code])
-    ]
 
 
 def _write_sheet(book: Any, page: Any, sheet: ReturnSheet, tables: Sequence[ReturnTable], *, empty: bool) -> None:

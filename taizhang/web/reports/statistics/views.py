@@ -34,7 +34,6 @@ from taizhang.kernel.periods import Period
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.reports.statistics import lists
 from taizhang.web.reports.views.printouts import list_years, requested_year
-from taizhang.web.ui.former_layouts import asks_for_former_layout
 from taizhang.web.ui.http import download_response, see_other, show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.lists.paging import SIZE
@@ -113,7 +112,7 @@ def workbook(request: PageRequest, code: str) -> HttpResponse:
     place = find_organization(request, code)
     year = requested_year(request)
     sheet = load_annual_return(place, year, _find_day(request)).sheet
-    content = write_return_workbook(sheet, empty="empty" in request.GET, former=asks_for_former_layout(request))
+    content = write_return_workbook(sheet, empty="empty" in request.GET)
     title = gettext("Annual return for {year}").format(year=year)
     return download_response(content, f"{place.short_name} {title}.xlsx", XLSX_TYPE)
 
