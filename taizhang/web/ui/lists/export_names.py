@@ -1,11 +1,7 @@
-"""Keep the sheet names and column headings of exported lists stable for the programs that read them.
-
-If a column has been renamed, the export keeps its original heading, and appends a hidden copy of the column under each
-later heading. A renamed sheet only keeps its original name, because the rows of a copied sheet would be counted twice.
-"""
+"""Name the sheets and columns of exported lists, which programs read, where they differ from the page."""
 
 import tomllib
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
@@ -14,7 +10,7 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils.translation import get_language
 
-from taizhang.web.ui.lists.tables import FOLDED, Table
+from taizhang.web.ui.lists.tables import Table
 from taizhang.web.ui.page_views import get_view_query
 
 NAMES_FILE = Path(__file__).with_suffix(".toml")
@@ -25,20 +21,15 @@ class ExportNames:
     """The sheet name and the column headings of an export, where they differ from those on the page."""
 
     sheet: str = ""
-    headings: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    headings: Mapping[str, str] = field(default_factory=dict)
 
     def apply(self, table: Table) -> Table:
-        """Return `table` with each column under its original export heading.
-
-        A column that has since been renamed also gets a hidden copy under each of its later headings.
-        """
-        columns = []
-        copies = []
-        for column in table.columns:
-            first, *later = self.headings.get(column.key, [get_exported_name(str(column.label))])
-            columns.append(replace(column, label=first))
-            copies += [replace(column, label=heading, shown=FOLDED) for heading in later]
-        return replace(table, columns=(*columns, *copies))
+        """Return `table` with each column under its export heading."""
+        columns = tuple(
+            replace(column, label=self.headings.get(column.key) or get_exported_name(str(column.label)))
+            for column in table.columns
+        )
+        return replace(table, columns=columns)
 
 
 def find_export_names(request: HttpRequest) -> ExportNames:
@@ -50,8 +41,7 @@ def find_export_names(request: HttpRequest) -> ExportNames:
 def get_exported_name(name: str) -> str:
     """Return the name under which a sheet or column labelled `name` is exported.
 
-    This is `name` itself, unless it is a label shared by several lists that has been reworded since it was first
-    exported.
+    This is `name` itself, unless the section `shared` of the names file has another.
     """
     return str(_load_names()["shared"].get(name, name))
 

@@ -18,7 +18,7 @@ from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import NOTHING, format_day, format_moment, format_number, format_percent
 from taizhang.web.ui.lists.export_names import ExportNames, get_exported_name
-from taizhang.web.ui.lists.tables import FOLDED, Column, Count, Table
+from taizhang.web.ui.lists.tables import Column, Count, Table
 from taizhang.web.ui.pages import PageRequest, render_page
 from taizhang.web.ui.templating import change_query
 
@@ -96,8 +96,7 @@ def _sheet(book: Any, table: Table, bold: Any, name: str) -> Any:
     sheet.set_header(f"&C{name.replace('&', '&&')}")
     sheet.set_footer("&C&P / &N")
     for column_index, (column, heading) in enumerate(zip(table.columns, table.headings(), strict=True)):
-        outline = {"level": 1, "hidden": True} if column.shown == FOLDED else {}
-        sheet.set_column(column_index, column_index, {"narrow": 8, "wide": 40}.get(column.width, 16), options=outline)
+        sheet.set_column(column_index, column_index, {"narrow": 8, "wide": 40}.get(column.width, 16))
         sheet.write_string(0, column_index, to_cell_text(heading), bold)
     return sheet
 

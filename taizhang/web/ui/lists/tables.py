@@ -18,7 +18,6 @@ BATCH = 500
 ALWAYS = "always"
 FILE = "file"
 ASKED = "asked"
-FOLDED = "folded"  # A hidden column of a workbook, which is only for programs.
 MOST = 50_000
 
 
