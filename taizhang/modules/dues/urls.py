@@ -20,7 +20,6 @@ urlpatterns = [
     path(ACCOUNT + "roll/", roll.roll_page, name="roll"),
     path(ACCOUNT + "refunds/<uuid:key>/", refunds.new_refund, name="refund"),
     path(ACCOUNT + "import/", imports.sheet_upload, name="upload"),
-    path(ACCOUNT + "import/application/", imports.earlier_preview, name="import"),
     *imports.SheetPages().build_urls("dues/imports/"),
     path(ACCOUNT + "collections/", lists.collection_list, name="collections"),
     path(ACCOUNT + "payments/", lists.payment_list, name="payments"),

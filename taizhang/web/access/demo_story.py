@@ -73,8 +73,6 @@ ENDING = StoryStep(
     _("Look around freely, for example in the systems of the article."),
     "/demo/ending/",
 )
-# The story once had nine steps. An open page or a session may still name the last two, which now mean the ending.
-FORMER_NUMBERS = {"8": "7", "9": "7"}
 
 
 def list_scenes(people: Sequence[DemoPerson]) -> list[Scene]:
@@ -92,7 +90,6 @@ def list_scenes(people: Sequence[DemoPerson]) -> list[Scene]:
 
 def find_scene(scenes: Sequence[Scene], number: str) -> Scene | None:
     """Return the scene of the demo's guided story that has `number`, or None if there is none."""
-    number = FORMER_NUMBERS.get(number, number)
     return next((scene for scene in scenes if str(scene.number) == number), None)
 
 

@@ -119,16 +119,9 @@ def get_meeting_import(request: PageRequest, key: UUID) -> ImportRun:
 
 @page(ACCEPTS_ENTRY_DAYS, methods=("POST",))
 def entry_days(request: PageRequest, key: UUID) -> HttpResponse:
-    """Count imported meetings as recorded on the day of the import, not on their entry dates in the source system.
-
-    A form from an earlier version may post `accepted=yes`, which accepts the source system's dates instead.
-    """
+    """Count imported meetings as recorded on the day of the import, not on their entry dates in the source system."""
     run = get_meeting_import(request, key)
-    accepted = request.POST.get("accepted") == "yes"
-    count = decide_entry_days(run=run, accepted=accepted, by=request.by)
-    if accepted:
-        message = gettext("Records that now count from the source's day of entry: {count}.")
-    else:
-        message = gettext("Records that count from the day of the import again: {count}.")
+    count = decide_entry_days(run=run, accepted=False, by=request.by)
+    message = gettext("Records that count from the day of the import again: {count}.")
     show_message(request, message.format(count=format_number(count)))
     return see_other(reverse("imports_one", args=[run.pk]))

@@ -63,8 +63,6 @@ class VisitForm(forms.Form):
         label=_("Organisations to visit"), help_text=_("Enter the code, name or pinyin initials.")
     )
     visits_on = DayField(label=_("Day"))
-    # Older versions of the page send person IDs in this field.
-    people = forms.MultipleChoiceField(label=_("Who comes"), required=False)
     team = forms.CharField(
         label=_("Who comes"), required=False, help_text=_("Enter a name, pinyin or initials. The first person leads.")
     )
@@ -81,13 +79,12 @@ class VisitForm(forms.Form):
         offered = [(str(each.pk), f"{each.title} · {each.get_kind_display()}") for each in rounds]
         self.fields["round"].choices = [("", _("by itself")), *offered]  # type: ignore[attr-defined]
         self.staff = Staff(find_office_people(plan.organization_id, on))
-        self.fields["people"].choices = list(self.staff.names.items())  # type: ignore[attr-defined]
         self.fields[TEAM].widget = build_picker(plan.pk, on)
 
     def clean_team(self) -> list[UUID]:
         """Return the IDs of the chosen inspectors, with the leader first."""
         try:
-            return self.staff.read(self.cleaned_data[TEAM]) or list(map(UUID, self.cleaned_data.get("people", ())))
+            return self.staff.read(self.cleaned_data[TEAM])
         except Refused as refusal:
             raise forms.ValidationError(refusal_sentence(refusal)) from None
 

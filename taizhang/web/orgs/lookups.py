@@ -14,7 +14,7 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
 from taizhang.domain.orgs.search import matches_words
-from taizhang.kernel.text.names import DOT, normal_name
+from taizhang.kernel.text.names import normal_name
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, page, render_page, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.typed_names import NAMED, build_not_one_error, find_meant_organization, match_places
@@ -62,14 +62,11 @@ def find_organization_in_reach(request: PageRequest, words: str, permission: Per
 def find_person_in_reach(request: PageRequest, words: str, permission: Permission) -> Person:
     """Return the member in the user's scope whom `words` identifies. Refuse if none or several match.
 
-    `words` is a person's ID, a name, or "name · branch code".
+    `words` is a person's ID or name.
     """
     with suppress(ValueError):
         return get_member_in_reach(request, UUID(words), permission)
     matches = _find_by_name(_members(request, words, permission), words)
-    if not matches:  # API clients written for an earlier version send "name · code of the branch".
-        name, _dot, code = words.rpartition(DOT)
-        matches = _find_by_name(_members(request, name, permission).filter(organization__code=code.strip()), name)
     if len(matches) == 1:
         return Person.objects.get(pk=matches[0]["person_id"])
     raise build_not_one_error(words, list(_labels(matches).values()))

@@ -59,9 +59,8 @@ class BatchVerdictForm(forms.Form):
 
 
 class QuarterVerdictForm(BatchVerdictForm):
-    """The form for a verdict on a quarter. It also accepts the values of `Verdict`, which older pages send."""
+    """The form for a verdict on a quarter."""
 
-    verdict = forms.ChoiceField(label=_("Verdict of the second look"), choices=[*BatchAnswer.choices, *Verdict.choices])
     period = PeriodField(label=_("Period"))
 
 

@@ -71,11 +71,10 @@ def test_the_story_begins_on_the_overview(cast, client):
     assert "上一步" not in read_banner(client)
 
 
-@pytest.mark.parametrize("step", ["7", "8", "9"])
-def test_the_ending_claims_and_links_nothing_that_is_still_loading(cast, client, settings, tmp_path, step):
+def test_the_ending_claims_and_links_nothing_that_is_still_loading(cast, client, settings, tmp_path):
     settings.INCOMPLETE_DEMO_MARK = tmp_path / "incomplete"
     settings.INCOMPLETE_DEMO_MARK.touch()
-    assert client.post(SIGN_IN, {"step": step}).url == ENDING
+    assert client.post(SIGN_IN, {"step": "7"}).url == ENDING
     banner = read_banner(client)
     assert (banner.startswith("体验结束"), banner.endswith("上一步")) == (True, True)
     page = client.get(ENDING)

@@ -34,7 +34,6 @@ def test_a_visit_proposes_its_planner_and_the_subject_of_the_plan(town):
     address = f"/visits/plans/{plan.pk}/visits/"
     form = {"id": uuid7(), "organization": town.first.code, "visits_on": "2018-09-20", "purpose": "查看"}
     assert "请选择或填写督查人员" in browser.post(address, form).content.decode()
-    assert browser.post(address, form | {"people": [town.secretary.person_id]}).status_code == 422
     assert browser.post(address, form | {"team": town.secretary.person.name}).status_code == 422
     browser.post(address, form | {"team": f"{me.name}、", "visitors": "一名社区干部"})
     assert Visit.objects.get().assignments.get().person == me
@@ -42,15 +41,16 @@ def test_a_visit_proposes_its_planner_and_the_subject_of_the_plan(town):
 
 
 def arrange(town, *people, visitors: str = ""):
-    """Let the street's officer plan a visit to the first branch for today, and tick some people."""
+    """Let the street's officer plan a visit to the first branch for today, with some people as its team."""
     form = {"id": uuid7(), "organization": town.first.code, "visits_on": orgs.DAY, "purpose": "查看"}
     address = reverse("inspections:arranging", args=[inspections.plan(town.street).pk])
-    return browser_of(town.street_officer).post(address, form | {"people": people, "visitors": visitors})
+    team = "、".join(person.name for person in people)
+    return browser_of(town.street_officer).post(address, form | {"team": team, "visitors": visitors})
 
 
 def test_staff_are_chosen_on_the_page_of_a_visit_without_being_listed_first(town):
     listed = inspections.inspector(town.street)
-    arrange(town, listed.person_id, visitors="一名社区干部")
+    arrange(town, listed.person, visitors="一名社区干部")
     visit = Visit.objects.get()
     browser = browser_of(town.street_officer)
     officer = town.street_officer.person
@@ -67,7 +67,7 @@ def test_staff_are_chosen_on_the_page_of_a_visit_without_being_listed_first(town
 
 def test_no_visit_is_planned_with_an_inspector_of_the_visited_branch(town):
     inspections.inspector(town.street, town.member.person)
-    answer = arrange(town, town.member.person_id)
+    answer = arrange(town, town.member.person)
     assert answer.status_code == 422
     assert "请另选督查人员" in answer.content.decode()
     assert not Visit.objects.exists()

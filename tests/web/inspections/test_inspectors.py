@@ -60,10 +60,10 @@ def test_the_office_chooses_who_goes_and_they_are_told_and_print_what_is_known(t
     branch = browser_of(town.secretary)
     choosing = at("assignment", visit.pk)
     assert branch.post(choosing, {}).status_code == branch.get(at("inspectors", visit.plan_id)).status_code == 403
-    browser.post(choosing, {"goes": own.pk})
+    browser.post(choosing, {"team": own.name})
     assert not Assignment.objects.exists()
 
-    browser.post(choosing, {"goes": [first.pk, second.pk], "leads": second.pk})
+    browser.post(choosing, {"team": f"{second.name}、{first.name}"})
     assert {(one.person, one.leads) for one in Assignment.objects.all()} == {(first, False), (second, True)}
     assert f"/field/#{visit.pk}" in said(browser_of(town.other_secretary).get("/"))
 

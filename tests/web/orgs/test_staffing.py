@@ -26,11 +26,11 @@ def test_an_office_appoints_and_releases(signed_in, cast):
 
 
 def test_a_second_secretary_is_refused_and_the_name_stays_typed(signed_in):
-    said = {"person": "HJ1党员3 · HJ1", "kind": "secretary", **ON}
+    said = {"person": "HJ1党员3", "kind": "secretary", **ON}
     response = signed_in("street_officer").post("/organizations/HJ1/posts/", said)
     assert response.status_code == 422
     assert "周建华" in response.content.decode()
-    assert 'value="HJ1党员3 · HJ1"' in response.content.decode()
+    assert 'value="HJ1党员3"' in response.content.decode()
 
 
 def test_a_name_that_means_several_is_not_guessed_and_the_one_who_is_tapped_is_appointed(signed_in, cast):
@@ -39,7 +39,7 @@ def test_a_name_that_means_several_is_not_guessed_and_the_one_who_is_tapped_is_a
     _older, younger = (
         orgs.person(cast.first, name=name, id_number=orgs.id_number(201, date(year, 1, 1))) for year in (1950, 1990)
     )
-    asked = appointing(client, f"{name} · HJ1")
+    asked = appointing(client, name)
     assert asked.status_code == 422
     assert f"{name}（1950年生）" in asked.text and f'value="{younger.pk}"' in asked.text
 

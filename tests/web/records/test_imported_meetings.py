@@ -8,6 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
+from taizhang.domain.records.actions.imports import decide_entry_days
 from taizhang.domain.records.models import Activity
 from taizhang.web.reviews import imports
 from tests.support.factories.meeting_lists import meeting, take, write
@@ -67,7 +68,7 @@ def test_the_office_above_is_told_and_reviews_the_groups_of_an_import_in_rounds(
     assert "有1条已通过的记录因缺少议题" in clerk.get(f"/imports/{run.pk}/").text
 
 
-def test_an_old_form_accepts_the_days_of_entry_and_the_district_undoes_a_streets_import_on_its_page(town):
+def test_the_district_revokes_the_days_of_entry_and_undoes_a_streets_import_on_its_page(town):
     run = take(ROWS, actor(town.street_officer))
     link = town.other_secretary.person.notices.get(kind="records-imported").link
     page = browser_of(town.other_secretary).get(link).text
@@ -75,8 +76,11 @@ def test_an_old_form_accepts_the_days_of_entry_and_the_district_undoes_a_streets
     address = f"/imports/{run.pk}/entry-days/"
     client = browser_of(town.district_officer)
     assert address not in client.get(f"/imports/{run.pk}/").text
-    assert address in client.post(address, {"accepted": "yes"}, follow=True).text
+    decide_entry_days(run=run, accepted=True, by=actor(town.district_officer))
+    assert address in client.get(f"/imports/{run.pk}/").text
     assert address not in browser_of(town.street_officer).get(f"/imports/{run.pk}/").text
     assert [record.has_accepted_entry_day for record in Activity.objects.order_by("held_on")] == [True, False, False]
+    assert address not in client.post(address, follow=True).text
+    assert not any(record.has_accepted_entry_day for record in Activity.objects.all())
     assert "导入的记录均已撤回" in client.post(f"/imports/{run.pk}/undoing/", follow=True).text
     assert not Activity.objects.active().exists()

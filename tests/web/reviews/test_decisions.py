@@ -13,6 +13,7 @@ from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.reviews.models import Submission
 from taizhang.domain.second_looks.last_days import find_unchecked
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.support.factories import cases
 from tests.support.scenarios.district import actor, gathering
@@ -110,11 +111,13 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     [row] = read_rows(district)
     assert "五月的会" not in row.text_content()
     assert "集中补录" in row.text_content()
-    old_form = {"period": "2018-Q1", "verdict": "overturned", "because": "未见记录本"}
-    district.post(row.find("form").action, old_form)
+    verdict = {"period": "2018-Q1", "verdict": "overturned", "because": "未见记录本"}
+    district.post(row.find("form").action, verdict)  # Only the API takes this verdict.
+    assert not QuarterLook.objects.exists()
+    address = f"/api/v1/organizations/{cast.first.code}/second-looks"
+    assert district.post(address, {"id": str(uuid7()), **verdict}, "application/json").status_code == 201
     assert is_unchecked()
     assert not read_rows(district)
-    assert district.get("/inbox/?kind=quarters&period=2018").url == "/inbox/?kind=batches&period=2018"
     look = QuarterLook.objects.get()
     address = f"/samples/verdicts/{look.pk}/objection/"
     secretary = signed_in("secretary")

@@ -68,11 +68,3 @@ def _preview(request: PageRequest, code: str) -> ImportRun:
     answers = {BRANCH: code} | ({YEAR: request.POST[YEAR]} if request.POST.get(YEAR) else {})
     rights = SheetPages().rights(request)
     return import_runs.preview(kind=KIND, file=file, name=file.name or "", answers=answers, **rights).run
-
-
-@page(COLLECT, methods=("POST",))
-def earlier_preview(request: PageRequest, code: str) -> HttpResponse:
-    """Redirect to the upload page when a preview made by an earlier version of the product is confirmed."""
-    place = find_organization(request, code)
-    show_message(request, gettext("Upload the sheet again."))
-    return see_other(account_url(place, "upload"))

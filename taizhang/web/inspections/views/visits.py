@@ -121,7 +121,7 @@ def assignment(request: PageRequest, key: UUID) -> HttpResponse:
     edit = _edit_assignment(request, visit, team)
     if edit.conflicts:
         return render_conflicts(request, edit)
-    people = staff.read(str(edit.data[TEAM])) if TEAM in request.POST else _read_ticked(request)
+    people = staff.read(str(edit.data[TEAM]))
     assign_inspectors(visit=visit, people=people, by=request.by)
     show_message(request, gettext("The inspectors have been confirmed."))
     return see_other(reverse("inspections:visit", args=[visit.pk]))
@@ -298,12 +298,6 @@ def _build_visit_form(request: PageRequest, plan: Plan) -> VisitForm:
 
 def _edit_assignment(request: PageRequest, visit: Visit, team: str) -> Edit:
     return Edit(request, [Value(TEAM, gettext("Inspectors"))], build_data({TEAM: team}), request.POST or None, visit)
-
-
-def _read_ticked(request: PageRequest) -> list[UUID]:
-    """Read the inspectors' IDs from the checkboxes that older versions of the page send, with the leader first."""
-    chosen, leads = (list(read_identifiers(request.POST.getlist(name))) for name in ("goes", "leads"))
-    return [*(lead for lead in leads if lead in chosen), *chosen]
 
 
 def _plan_from_form(request: PageRequest, plan: Plan, form_data: dict[str, Any]) -> Visit:

@@ -214,9 +214,8 @@ def _page_lower_lines(request: PageRequest, sheet: ReturnSheet) -> dict[str, Any
 
 
 def _find_column(request: PageRequest) -> ReturnColumn | None:
-    """Find the return's column that the URL parameter `column` names. "?age" is an alias of "age_unknown"."""
-    code = request.GET.get("column") or TOTAL
-    return load_return_form().columns.get(f"{code[1:]}_unknown" if code.startswith("?") else code)
+    """Find the return's column that the URL parameter `column` names."""
+    return load_return_form().columns.get(request.GET.get("column") or TOTAL)
 
 
 def _build_url(code: str, year: int | None) -> str:

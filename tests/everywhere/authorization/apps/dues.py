@@ -78,7 +78,7 @@ rows("dues.view", "dues:home")
 rows("dues.view", "dues:account", "dues:ledger", "dues:collections", "dues:remittances", keys=account)
 rows("dues.view", "dues:statement", keys=lambda _world, at: {"code": at.code, "ending": "xlsx"})
 rows("dues.collect", "dues:members", "dues:assessing", "dues:roll", "dues:payments", keys=account)
-rows("dues.collect", "dues:upload", "dues:import", keys=account)
+rows("dues.collect", "dues:upload", keys=account)
 # A sheet is seen only by the person who uploaded it (tests/modules/dues).
 rows("dues.collect", *(f"dues:sheet_{route}" for route in SheetPages.routes), keys=sheet, over="whole", never="S R")
 rows("dues.collect", "dues:member", "dues:new_relief", "dues:voluntary", keys=member)

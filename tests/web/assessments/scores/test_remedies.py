@@ -73,16 +73,15 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
     settings.TODAY = JANUARY
     office = browser_of(cast.district_officer)
     timely = Duty.objects.filter(organization=cast.second).met().first()
-    late = [str(duty.pk) for duty in find_excusable(objection, JANUARY)]
+    late = [duty.pk for duty in find_excusable(objection, JANUARY)]
     address = f"/scores/objections/{objection.pk}/"
-    form = {"upheld": "1", "answer": "书记住院属实", "duties": late, "seen": ""}
 
     batch = "/samples/quarters/HJ1/?period=2018-Q1"
     assert batch in office.get(address).text
     assert "100.00" in office.get(batch).text.partition("该期结果已公布")[2].partition("</table>")[0]
     assert Objection.objects.waiting().exists() and not find_excuses(objection)
-    # A form of an earlier version still excuses the duties with the answer.
-    office.post(f"{address}answer/", {**form, "seen": " ".join(late)})
+    office.post(f"{address}answer/", {"upheld": "1", "answer": "书记住院属实"})
+    excuse_lateness(objection=Objection.objects.get(), duty_ids=late, by=by(cast.district_officer, JANUARY))
     with refused("assessments.not-excusable"):
         excuse_lateness(objection=Objection.objects.get(), duty_ids=[timely.pk], by=by(cast.district_officer, JANUARY))
     assert browser_of(cast.secretary).get(address).text.count("有待更正</h") == 1

@@ -42,7 +42,7 @@ def test_unclassified_schooling_is_named_as_such_and_its_rows_open(officer):
     orgs.person(branch, name="方守成", education="私塾")
     page = officer.get("/organizations/D/statistics/").content.decode()
     assert "column=schooling_unknown" in page and "应为" not in page
-    assert "方守成" in officer.get("/organizations/D/statistics/people/?column=%3Fschooling").content.decode()
+    assert "方守成" in officer.get("/organizations/D/statistics/people/?column=schooling_unknown").content.decode()
 
 
 def test_a_grant_for_an_office_alone_opens_no_names_below_it(officer):

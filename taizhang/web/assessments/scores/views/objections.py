@@ -6,9 +6,9 @@ from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.assessments.actions.excuses import answer_and_excuse, excuse_lateness
-from taizhang.domain.assessments.models import Objection
-from taizhang.domain.assessments.remedies import find_excusable, list_effects
+from taizhang.domain.assessments.actions.excuses import excuse_lateness
+from taizhang.domain.assessments.actions.objections import answer_objection
+from taizhang.domain.assessments.remedies import list_effects
 from taizhang.domain.assessments.revisions import find_objection_day
 from taizhang.domain.assessments.scores import list_part_names
 from taizhang.web.assessments.scores import form_actions, labels
@@ -99,22 +99,15 @@ def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
     """Uphold or reject an objection to a score, with the posted answer."""
     objection = find_objection(request, key, ANSWER)
     upheld = read_decision(request, "upheld")
-    duty_ids = _read_duties(request, objection) if upheld else []
     answer = request.POST.get("answer", "")
-    answer_and_excuse(objection=objection, upheld=upheld, answer=answer, duty_ids=duty_ids, by=request.by)
+    answer_objection(objection=objection, upheld=upheld, answer=answer, by=request.by)
     return confirm_answer(request, objection)
 
 
 @page(ANSWER, methods=("POST",))
 def objection_excuses(request: PageRequest, key: UUID) -> HttpResponse:
-    """Set which late duties an upheld objection excuses. Posting none withdraws all its excuses."""
+    """Withdraw the excuses of an upheld objection, so that its duties count as late again."""
     objection = find_objection(request, key, ANSWER)
-    excuse_lateness(objection=objection, duty_ids=_read_duties(request, objection), by=request.by)
+    excuse_lateness(objection=objection, duty_ids=[], by=request.by)
     show_message(request, gettext("The duties that count as on time have been saved."))
     return see_other(objection.get_absolute_url())
-
-
-def _read_duties(request: PageRequest, objection: Objection) -> list[UUID]:
-    """Read the IDs of the late duties to excuse from the POST data. Only an earlier release's form sends them."""
-    chosen = set(request.POST.getlist("duties"))
-    return [duty.pk for duty in find_excusable(objection, request.today) if str(duty.pk) in chosen]
