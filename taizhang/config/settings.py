@@ -70,7 +70,6 @@ MIDDLEWARE = [
     "taizhang.web.ui.browsers.vary_on_browser",
     "django.middleware.locale.LocaleMiddleware",
     "django.middleware.common.CommonMiddleware",
-    "taizhang.web.ui.former_addresses.redirect_former_addresses",
     "django.middleware.csrf.CsrfViewMiddleware",
     # This must run after the CSRF check and before the first query.
     "taizhang.config.requests.overload.OverloadMiddleware",

@@ -80,11 +80,6 @@ def test_the_side_menu_has_the_settings_until_there_is_a_rule_pack(sign_in):
     assert not html.fromstring(office.get("/help/").text).xpath(SIDE_ENTRY)
 
 
-def test_a_roster_that_is_sent_to_the_former_address_arrives(town):
-    response = browser_of(town.street_officer).post("/imports/", {"kind": "people"}, follow=True)
-    assert (response.redirect_chain, response.status_code) == ([("/settings/?view=imports", 308)], 422)
-
-
 def test_a_filter_stays_within_its_view(town):
     page = read(town.street_officer, "/filling/?view=burden&q=汇金")
     forms = page.xpath("//main//form[@method='get']")

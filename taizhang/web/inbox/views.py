@@ -4,8 +4,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from django.core.paginator import Page, Paginator
-from django.http import Http404, HttpResponse, HttpResponseBase, HttpResponseRedirect
-from django.urls import reverse
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.utils.http import url_has_allowed_host_and_scheme
 
 from taizhang.domain.access.roles import Permission
@@ -29,7 +28,6 @@ from taizhang.web.ui.onward import MARK, NEXT
 from taizhang.web.ui.pages import PageRequest, page
 
 PAGE_SIZE = 20
-FORMER_KINDS = {"quarters": "batches"}  # Stored links may still name them.
 
 
 @page(signed_in=True)
@@ -38,8 +36,6 @@ def own_work(request: PageRequest) -> HttpResponseBase:
 
     With `?badge`, return only their number.
     """
-    if code := FORMER_KINDS.get(request.GET.get("kind", "")):
-        return HttpResponseRedirect(reverse("inbox", query={**request.GET.dict(), "kind": code}))
     inbox = read_inbox(request, desks(request))
     if "badge" in request.GET:
         return inbox.update_badge(HttpResponse(str(inbox.count), content_type="text/plain"))

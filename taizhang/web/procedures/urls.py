@@ -8,7 +8,6 @@ from taizhang.web.procedures.transfers import letter_views
 
 app_name = "procedures"
 urlpatterns = [
-    path("registers/steps/arrivals/", letter_views.arrivals, name="arrivals"),
     path("registers/steps/<uuid:key>/receiving/", letter_views.receiving, name="receiving"),
     path("registers/steps/<uuid:key>/refusal/", letter_views.refusal, name="refusal"),
     path("registers/entries/<uuid:key>/people/", roster_views.entry_people, name="people"),

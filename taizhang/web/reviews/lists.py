@@ -64,7 +64,7 @@ def _build_table() -> Table:
 @cache
 def build_listing() -> Listing:
     """Build the `Listing` of the records that await review."""
-    return Listing(_("Reviews"), _build_table(), "inbox/records.html", chips=("late",), former_address="/reviews/")
+    return Listing(_("Reviews"), _build_table(), "inbox/records.html", chips=("late",))
 
 
 def _days() -> Options:

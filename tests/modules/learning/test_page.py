@@ -31,7 +31,7 @@ def test_the_views_of_learning_share_a_heading_and_have_one_main_button(cast):
     views = {
         "/learning/": ("学时", "/learning/courses/new/"),
         "/learning/courses/": ("培训班", "/learning/courses/new/"),
-        "/exams/": ("微考场", "/exams/file/"),
+        "/learning/exams/": ("微考场", "/exams/file/"),
     }
     for address, (tab, form) in views.items():
         page = open_page(cast.street_officer, address)
@@ -53,7 +53,7 @@ def test_the_page_opens_with_the_courses_and_exams_that_are_under_way(cast, sett
 
 
 def test_birthdays_are_a_tab_of_the_roster_and_keep_its_organisation(cast):
-    page = open_page(cast.street_officer, "/birthdays/?month=year")
+    page = open_page(cast.street_officer, "/people/birthdays/?month=year")
     heading, tabs, current, entry = read_frame(page)
     assert (heading, current, entry) == ("党员名册", "政治生日", "党员")
     assert tabs[1:] == ["政治生日", "双重组织生活", "已减员人员"]

@@ -59,7 +59,7 @@ def request_of(account: Account, on: date = date(2018, 5, 31)) -> SimpleNamespac
     return SimpleNamespace(account=account, on=on, today=on)
 
 
-@pytest.mark.parametrize("address", ["/review-meetings/", "/review-meetings/?view=surveys", "/surveys/"])
+@pytest.mark.parametrize("address", ["/review-meetings/", "/review-meetings/?view=surveys"])
 def test_the_list_shows_a_secretary_only_the_surveys_of_their_branch(scene, address):
     page = browser_of(scene.town.secretary).get(address, follow=True).text
     surveys = (scene.closed, scene.opened, scene.other_closed, scene.other_opened)

@@ -25,7 +25,9 @@ def tour(post: str = "secretary", of: Account | None = None) -> Tour:
     return Tour.objects.get(account=of, post=post)
 
 
-def saved_filter(of: Account | None = None, query: str = "state=overdue", address: str = "/duties/") -> SavedFilter:
+def saved_filter(
+    of: Account | None = None, query: str = "state=overdue", address: str = "/ledger/?view=duties"
+) -> SavedFilter:
     """A filter that somebody keeps for a list."""
     of = of or access.account()
     name = f"筛选{next(_numbers)}"

@@ -30,8 +30,8 @@ def test_every_figure_opens_the_rows_of_the_office_that_is_asked_for(cast):
     assert record.title not in officer.get("/figures/life.records/?organization=HJ2").text
     assert browser_of(cast.secretary).get("/figures/life.records/?organization=410103").status_code == 404
 
-    former = officer.get("/figures/?organization=HJ2&on=2018-05-10", follow=True)
-    assert "/figures/life.records/?organization=HJ2&amp;on=2018-05-10" in former.text
+    past = officer.get("/overview/?view=figures&organization=HJ2&on=2018-05-10")
+    assert "/figures/life.records/?organization=HJ2&amp;on=2018-05-10" in past.text
 
 
 def test_the_comparison_with_the_article_has_an_address_of_its_own(cast):

@@ -142,10 +142,8 @@ def test_a_stored_draft_is_registered_and_sent_and_its_cost_is_seen_before(signe
     assert not Answer.objects.exists()
 
 
-def test_the_earlier_lists_and_their_saved_filters_lead_to_the_one_list(signed_in, cast):
+def test_the_saved_filters_of_the_earlier_list_lead_to_the_one_list(signed_in, cast):
     client = signed_in("district_officer")
-    for address in ("/forms/", "/forms/filling/", "/forms/new/"):
-        assert client.get(f"{address}?stage=live&q=a").url == "/filling/?stage=live&q=a"
     saved = {"address": "/forms/", "name": "在用", "query": "stage=live", "is_default": True, "saved_at": burden.BY.at}
     SavedFilter.objects.create(account=cast.district_officer, **saved)
     import_module("taizhang.domain.forms.migrations.0003_filters_of_the_one_list").move_filters(apps, None)
@@ -158,7 +156,7 @@ def test_a_draft_is_seen_and_deleted_by_its_office_only(signed_in, cast, by):
     for part in ("secretary", "street_officer", "leader"):
         assert signed_in(part).get(here).status_code == 404
     client = signed_in("district_officer")
-    assert "困难党员人数" in client.get(f"{here}design/", follow=True).text
+    assert "困难党员人数" in client.get(here).text
     assert client.post(f"{here}removal/").status_code == 303
     assert not CollectionForm.objects.exists()
 

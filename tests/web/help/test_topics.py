@@ -8,7 +8,6 @@ from django.utils import translation
 from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.packfile.pack import load_pack_file
 from taizhang.packs import DEFAULT
-from taizhang.web import former_urls
 from taizhang.web.help.topics import MEMBER, HelpText, find_topic_for_path, load_posts, load_topics, translate_label
 from taizhang.web.ui.navigation import MENU
 from taizhang.web.ui.page_names import VIEW_NAMES
@@ -86,16 +85,6 @@ def test_the_longest_beginning_wins_and_home_is_only_home():
     assert find_topic_for_path("/duties/issuances/").code == "issuing"
     assert find_topic_for_path("/duties/5/").code == "duties"
     assert find_topic_for_path("/nowhere/") is None
-
-
-def test_a_page_that_became_a_view_keeps_its_topic(client):
-    views = {"/" + route.pattern for route in addresses() if "?view=" in route.pattern}
-    former = [f"/{route.pattern}" for route in former_urls.urlpatterns if "<" not in str(route.pattern)]
-    targets = {address: client.get(address).url for address in former}
-    moved = {address: view for address, view in targets.items() if view in views and find_topic_for_path(address)}
-    assert "/surveys/" in moved
-    for address, view in moved.items():
-        assert find_topic_for_path(view).code == find_topic_for_path(address).code, view
 
 
 def test_each_of_the_nineteen_institutions_has_rule_source_and_example_in_both_languages():

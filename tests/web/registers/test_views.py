@@ -36,7 +36,7 @@ def test_a_step_is_confirmed_by_the_office_above_and_by_nobody_else(town, street
     waiting = made.steps_taken.get(step="started")
     assert "confirmation" not in said(street.get(at("entry", made.pk)))
     assert at("confirmation", waiting.pk) in said(officer.get(at("entry", made.pk)))
-    page = said(officer.get("/registers/steps/", follow=True))
+    page = said(officer.get("/inbox/"))
     assert at("confirmation", waiting.pk) in page and "停车楼" not in page
     request = request_of(town.street_officer)
     [before_closing] = read_lines(list_waiting(request, OfficeYear(desks(request)[0], 2018)))

@@ -13,7 +13,6 @@ VIEWS = {GRID: views.grid, DUTIES: duties.duty_list, RECORDS: views.record_list}
 app_name = "ledger"
 urlpatterns = [
     path("ledger/", join_views(views.ledger, VIEWS), name="ledger"),
-    path("ledger/workbook/", views.workbook, name="workbook"),
     path("ledger/not-applicable/", views.not_applicable, name="not_applicable"),
     path("organizations/<str:code>/ledger/", views.of_organization, name="organization"),
     path("people/<uuid:key>/ledger/", people.person_ledger, name="person"),

@@ -1,4 +1,4 @@
-"""The views of the ledger: its progress grid, its list of records, and redirects from older URLs."""
+"""The views of the ledger: its progress grid, its export and its list of records."""
 
 from dataclasses import replace
 
@@ -45,12 +45,6 @@ def grid(request: PageRequest) -> HttpResponseBase:
 def record_list(request: PageRequest) -> HttpResponseBase:
     """Show the ledger's list of the records of gatherings."""
     return render_records(request, {"head": LedgerHeader(request)})
-
-
-@page(VIEW)
-def workbook(request: PageRequest) -> HttpResponse:
-    """Redirect the former URL of the ledger's workbook to the current export."""
-    return HttpResponseRedirect("/ledger/" + change_query(request.GET.copy(), {"format": "xlsx"}))
 
 
 @page(VIEW)

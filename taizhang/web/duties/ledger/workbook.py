@@ -33,7 +33,7 @@ class WorkbookFilter(DutyFilter):
 
     @property
     def selects_rows(self) -> bool:
-        """Whether the filter has conditions that the progress grid cannot show, for example from a bookmarked URL."""
+        """Whether the filter has conditions that the progress grid cannot show, for example from a saved filter."""
         others = replace(self, organization="", institution="", on="")
         return others != WorkbookFilter() or self.institution == DECISION or EITHER in self.institution
 

@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from django.http import HttpResponse, HttpResponsePermanentRedirect
+from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -10,21 +10,12 @@ from taizhang.domain.procedures.transfers.actions.letters import accept_member, 
 from taizhang.domain.procedures.transfers.turns import RECEIVE
 from taizhang.domain.registers.actions.steps.steps import undo_step
 from taizhang.web.procedures.transfers.cards import ReceivingForm
-from taizhang.web.procedures.transfers.lookups import find_transfer_register, get_received_step
-from taizhang.web.registers.lists.filters import MINE
+from taizhang.web.procedures.transfers.lookups import get_received_step
 from taizhang.web.registers.lookups import get_entry
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page
 from taizhang.web.ui.shortcuts import catch_refusal
-
-
-@page(RECEIVE)
-def arrivals(request: PageRequest) -> HttpResponse:
-    """Redirect to the transfers that wait for the user. This URL remains because stored notices link to it."""
-    if register := find_transfer_register(request):
-        return HttpResponsePermanentRedirect(reverse("registers:entries", args=[register.code], query={"turn": MINE}))
-    return see_other(reverse("registers:registers"))
 
 
 @page(RECEIVE, methods=("POST",))

@@ -27,7 +27,7 @@ rows("records.write", "duties:closing", "duties:reopening", "duties:explanation"
      "duties:explanation_withdrawal", keys=nouns.duty)  # fmt: skip
 rows("duties.waive", "duties:explanation_answer", "duties:waiver", "duties:withdrawal", keys=nouns.duty)
 
-rows("records.view", "ledger:ledger", "ledger:workbook", "ledger:not_applicable")
+rows("records.view", "ledger:ledger", "ledger:not_applicable")
 rows("records.view", *(f"ledger:ledger?view={view}" for view in ("grid", "duties", "records")))
 rows("records.view", "ledger:organization", keys=nouns.code)
 rows("records.view", "ledger:person", keys=nouns.person)

@@ -224,7 +224,6 @@ rows("records.review", "procedures:plan", keys=lambda world, at: {**register(wor
 rows("imports.run", "registers:recognition")
 rows("imports.run", "registers:destination", keys=nouns.import_run, over="whole", never="O")
 rows("registers.publish", "registers:draft", "registers:new_column", keys=nouns.import_run, over="whole", never="O")
-rows("people.edit", "procedures:arrivals")
 rows("people.edit", "procedures:receiving", "procedures:refusal", keys=arrival)
 rows("registers.view", "registers:entry", "api:register_entry", keys=entry)
 rows("registers.write", "procedures:people", "registers:changing", "registers:removal", "registers:restoring",

@@ -45,7 +45,7 @@ VARIANTS = (
 )
 # The sheets or titles of these are named after their subject, which was the first branch in the first releases.
 OF_THE_BRANCH = (
-    *("ledger:ledger", "ledger:organization", "ledger:person", "ledger:workbook", "summary"),
+    *("ledger:ledger", "ledger:organization", "ledger:person", "summary"),
     *("points:mine", "points:person", "points:points", "registers:workbook", "statistics:workbook"),
 )
 # Where headings stand: the first and the last row, and then the first and the last column.
