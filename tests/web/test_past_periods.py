@@ -313,7 +313,7 @@ def test_a_period_that_a_page_ignores_shows_no_figures_of_today_of_a_branch_that
 
 def test_the_overviews_of_modules_open_for_a_past_period_after_every_kind_of_change():
     client = browser_of(reorganized().street_officer)
-    for page in ("dues", "dues/accounts/HJ2", "learning", "exams", "appraisals", "elections", "registers"):
+    for page in ("dues", "dues/accounts/HJ2", "learning", "learning/exams", "appraisals", "elections", "registers"):
         assert client.get(f"/{page}/?on=2018-04-30", follow=True).status_code == 200, page
 
 

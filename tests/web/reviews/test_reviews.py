@@ -59,13 +59,6 @@ def test_the_queue_holds_what_waits_for_the_office_and_is_narrowed_by_its_addres
     assert list_records(street, "?organization=HJ2") == [second]
     with django_assert_max_num_queries(18):
         assert list_records(street) == [first, second, joint]
-    former = ("", "?kind=waivers&page=2", "?kind=records&late=1", "?format=xlsx")
-    assert [street.get(f"/reviews/{query}").url for query in former] == [
-        "/inbox/",
-        "/inbox/?kind=waivers&page=2",
-        "/inbox/records/?late=1",
-        "/inbox/records/?format=xlsx",
-    ]
     assert list_records(street, "?late=1") == [joint]
     assert list_records(street, "?days=7") == list_records(street, "?institution=L04") == []
     assert list_records(signed_in("district_officer"), "?everyone=1") == [*waiting, unit]

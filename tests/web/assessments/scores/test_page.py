@@ -55,10 +55,10 @@ def test_a_deduction_is_named_among_the_lost_points(town):
     assert "\u221225.00" in browser_of(town.secretary).get("/scores/").text
 
 
-def test_a_former_list_keeps_its_filter_and_its_view(judged):
+def test_the_filter_of_a_list_keeps_its_period_and_its_view(judged):
     office = judged.browser("district_officer")
     for view in ("below", "assessments", "objections", "marks", "results"):
-        response = office.get(f"/scores/{view}/?period=2018-Q1&q=汇金&stage=preview", follow=True)
-        assert response.redirect_chain[0][0].startswith(f"/scores/?view={view}&period=2018-Q1"), view
+        response = office.get(f"/scores/?view={view}&period=2018-Q1&q=汇金&stage=preview")
+        assert response.status_code == 200, view
         for form in html.fromstring(response.text).xpath("//main//form[@method='get']"):
             assert (form.fields["view"], form.fields["period"]) == (view, "2018-Q1")
