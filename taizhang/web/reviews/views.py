@@ -68,7 +68,7 @@ def approval(request: PageRequest, key: UUID) -> HttpResponse:
     If the record is flagged with doubts, the reviewer must enter a comment that addresses them.
     """
     activity = find_record(request, key)
-    text = request.POST.get("answer") or request.POST.get("because", "")
+    text = request.POST.get("because", "")
     answer = DoubtAnswer(text, accepts_all_kinds=request.POST.get("kinds") == ALL_KINDS)
     approve_records(submission_ids=[key], answer=answer, by=request.by)
     undoing = reverse("reviews:reversal", args=[batch_number(request.by.at)])

@@ -242,7 +242,7 @@ def test_a_late_approval_is_announced_leaves_the_list_of_the_lock_and_can_be_und
     record = locked.waiting[0]
     for address in (f"/records/{record.pk}/", f"/reviews/{record.submission_id}/"):
         assert LOCKED in reader.get(address).text
-    assert LOCKED in reader.post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"}).text
+    assert LOCKED in reader.post(f"/reviews/{record.submission_id}/approval/", {"because": "已查阅纸质会议记录。"}).text
     locked.approve(record)
     assert record.title in reader.get("/ledger/?view=records&organization=B1&state=approved").text
     settings.TODAY = LOCKED_ON + timedelta(days=1)

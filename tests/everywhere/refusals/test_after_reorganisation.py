@@ -33,7 +33,7 @@ def approve(office, record) -> str:
     """Find a record in the queue of an office, approve it there, and return its state."""
     assert record.title in office.get("/inbox/records/?everyone=1").text
     assert office.get(f"/reviews/{record.submission_id}/").status_code == 200
-    office.post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
+    office.post(f"/reviews/{record.submission_id}/approval/", {"because": "已查阅纸质会议记录。"})
     record.submission.refresh_from_db()
     return record.submission.state
 

@@ -130,7 +130,7 @@ REASONS = {
         filling:list filling:form filling:cells filling:file filling:removal form_summary form_copy_file
     """,
     "belongs to an import, whose preview shows every change before it is made": """
-        dues:upload dues:import dues:sheet_answers dues:sheet_application dues:sheet_cancellation dues:sheet_undoing
+        dues:upload dues:sheet_answers dues:sheet_application dues:sheet_cancellation dues:sheet_undoing
         exams:new_import exams:import_answers exams:import_application exams:import_undoing
         imports_answers imports_application imports_cancellation registers:upload registers:draft
         registers:recognition registers:destination registers:new_column

@@ -114,7 +114,7 @@ def find_duty(town, code):
 def test_the_reviewer_chooses_whether_the_other_kinds_count(town, kinds, is_accepted, words):
     record = gathering(town, "L02", "L05", topics=("学习党章",))
     assert "通过，并认可主题党日" in browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
-    approve(town, record, answer=ANSWER, kinds=kinds)
+    approve(town, record, because=ANSWER, kinds=kinds)
     duty = find_duty(town, "L05")
     assert not hasattr(duty, "fulfilment")
     assert words in browser_of(town.secretary).get(f"/records/{record.pk}/").text
@@ -123,7 +123,7 @@ def test_the_reviewer_chooses_whether_the_other_kinds_count(town, kinds, is_acce
 
 def test_the_branch_replaces_a_doubted_record_of_an_earlier_month(town):
     empty = gathering(town, held_on=date(2018, 4, 16), topics=())
-    approve(town, empty, answer=ANSWER)
+    approve(town, empty, because=ANSWER)
     duty = empty.duties.get()
     secretary = browser_of(town.secretary)
     page = secretary.get(f"/records/{empty.pk}/").text
@@ -144,11 +144,11 @@ def test_the_district_lists_what_was_approved_with_doubts(town):
     answered = gathering(town, title="已核实的活动", topics=())
     unanswered = gathering(town, "L02", title="未核实的活动", held_on=date(2018, 5, 14), topics=())
     ordinary = gathering(town, "L04", title="普通的活动", held_on=date(2018, 5, 15), topics=("学习党章",))
-    approve(town, answered, answer="无")  # That is no answer.
+    approve(town, answered, because="无")  # That is no answer.
     sent = {"all": 1, "checked": answered.submission_id, "answer": ANSWER}
     browser_of(town.street_officer).post(APPROVALS, sent)  # Approving all leaves marked records waiting.
     assert list(Activity.objects.approved()) == [ordinary]
-    approve(town, answered, answer=ANSWER)
+    approve(town, answered, because=ANSWER)
     approve_records(submission_ids=[unanswered.submission_id], by=actor(town.street_officer))
 
     def list_titles(which, office):

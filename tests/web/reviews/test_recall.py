@@ -104,7 +104,7 @@ def test_what_waits_goes_to_the_office_of_the_new_street(signed_in, cast, moved)
     assert [reassign_reviewers(on=date(2018, 5, 18), by=by) for _night in range(2)] == [1, 0]
     assert Submission.objects.get(pk=activity.submission_id).reviewer_id == street.pk
     assert (
-        theirs.post(f"/reviews/{activity.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"}).status_code
+        theirs.post(f"/reviews/{activity.submission_id}/approval/", {"because": "已查阅纸质会议记录。"}).status_code
         == 303
     )
     assert state(activity) == "approved"

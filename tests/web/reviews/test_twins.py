@@ -59,9 +59,9 @@ def test_a_batch_leaves_out_what_may_be_one_gathering_and_says_so(office, cast):
 def test_once_read_each_is_approved_by_itself(office, cast):
     one = gathering(cast)
     again = gathering(cast, title="下午又开展一次", topics=("学习党章",))
-    office.post(f"/reviews/{one.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
+    office.post(f"/reviews/{one.submission_id}/approval/", {"because": "已查阅纸质会议记录。"})
     assert "审核通过" in read(office, again).split(WARNING)[1]  # how the other one stands
     office.post("/reviews/approvals/", {"id": [str(again.submission_id)]})
     assert state(again) == "submitted"
-    office.post(f"/reviews/{again.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
+    office.post(f"/reviews/{again.submission_id}/approval/", {"because": "已查阅纸质会议记录。"})
     assert state(again) == "approved"

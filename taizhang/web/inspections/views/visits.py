@@ -64,7 +64,6 @@ from taizhang.web.ui.editing import Edit, edits, render_conflicts
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import file_response, refusal_sentence, see_other, show_message
-from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.merging import Value, build_data
 from taizhang.web.ui.pages import PageRequest, page, read_day, render_page, within
 from taizhang.web.ui.shortcuts import catch_refusal
@@ -121,7 +120,7 @@ def assignment(request: PageRequest, key: UUID) -> HttpResponse:
     edit = _edit_assignment(request, visit, team)
     if edit.conflicts:
         return render_conflicts(request, edit)
-    people = staff.read(str(edit.data[TEAM]))
+    people = staff.read(str(edit.data.get(TEAM, "")))
     assign_inspectors(visit=visit, people=people, by=request.by)
     show_message(request, gettext("The inspectors have been confirmed."))
     return see_other(reverse("inspections:visit", args=[visit.pk]))
@@ -287,9 +286,7 @@ def _build_visit_form(request: PageRequest, plan: Plan) -> VisitForm:
     initial = {"id": uuid7(), "purpose": plan.subject[: MAX_LENGTHS["purpose"]], **initial}
     rounds = plan.rounds.exclude(kind=RoundKind.RANDOM).filter(last_on__gte=request.today)
     form = VisitForm(request.POST or None, initial, rounds, plan, request.today)
-    proposed = (
-        read_identifiers(request.GET.getlist("people")) if "purpose" in request.GET else [request.account.person_id]
-    )
+    proposed = [] if "purpose" in request.GET else [request.account.person_id]
     form.initial.setdefault(TEAM, form.staff.write(proposed))
     path = placement(plan.organization_id, request.today).path
     offer_organizations(form, within(request, Placement.objects.under(path).exclude(path=path), PLAN))

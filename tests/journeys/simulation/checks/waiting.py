@@ -31,7 +31,7 @@ MOST_LINES = 4  # of one list, each of another kind
 DECISIONS = {
     "/dues/relief/*/decision/": {},
     "/dues/remittances/*/decision/": {},
-    "/reviews/*/approval/": {"answer": "已查阅纸质会议记录。"},
+    "/reviews/*/approval/": {"because": "已查阅纸质会议记录。"},
     "/reviews/approvals/": {},
     "/elections/*/confirmation/": {},
     "/me/courses/*/answer/": {},

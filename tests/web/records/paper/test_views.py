@@ -101,9 +101,11 @@ def test_the_street_enters_for_a_branch_which_is_told_and_another_officer_review
     told = Notice.objects.filter(kind="paper-entered").values_list("person_id", flat=True)
     assert set(told) == {cast.secretary.person_id, cast.recorder.person_id}
     assert "赵敏" in words(signed_in("secretary"), "/inbox/")
-    client.post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
+    client.post(f"/reviews/{record.submission_id}/approval/", {"because": "已查阅纸质会议记录。"})
     assert Activity.objects.approved().count() == 0
-    signed_in("district_officer").post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
+    signed_in("district_officer").post(
+        f"/reviews/{record.submission_id}/approval/", {"because": "已查阅纸质会议记录。"}
+    )
     assert Activity.objects.approved().count() == 1
     assert Duty.objects.filter(organization=cast.first, institution="L05", fulfilment__isnull=False).exists()
 
