@@ -34,7 +34,8 @@ APPROVAL_FORM = re.compile(
 )
 UNDO_APPROVAL = re.compile(r"/reviews/approvals/\d+/reversal/")
 RECORD = {"institutions": ["L05"], "held_on": ["2018-05-16"], "place": ["会议室"]}
-ANSWER_TO_DOUBTS = {"answer": "已查阅纸质会议记录。"}  # Some records of a run have no topics.
+# Some records of a run have no topics. Earlier commits call the field `answer`.
+ANSWER_TO_DOUBTS = dict.fromkeys(("because", "answer"), "已查阅纸质会议记录。")
 SIGN_IN = "/accounts/login/"
 TO_DO = "/inbox/"
 NEW_RECORD = "/records/new/"
