@@ -29,10 +29,13 @@ def load_schema_file() -> None:
         return
     text = SCHEMA_FILE.read_text("utf-8")
     listed = read_listed_migrations(text)
-    if not can_skip(listed, MigrationLoader(None)):
+    loader = MigrationLoader(None)
+    if not can_skip(listed, loader):
         return
+    # Django counts a squashed migration as applied only if its originals are, even those whose files are deleted.
+    originals = {original for key in listed for original in loader.disk_migrations[key].replaces}
     try:
-        _load(text, listed)
+        _load(text, sorted({*listed, *originals}))
     except OperationalError as error:
         # The transaction locks some 3,600 objects, for which a small or busy server has no room. The migrations, which
         # lock few each, then create the tables instead.
@@ -40,12 +43,12 @@ def load_schema_file() -> None:
             raise
 
 
-def _load(text: str, listed: MigrationHashes) -> None:
+def _load(text: str, applied: list[tuple[str, str]]) -> None:
     with transaction.atomic(), connection.cursor() as cursor:
         cursor.execute("SET LOCAL check_function_bodies TO off")  # Functions come before the tables that they use.
         cursor.execute(text)
         recorder = MigrationRecorder(connection)
-        for app_label, name in listed:
+        for app_label, name in applied:
             recorder.record_applied(app_label, name)
 
 
