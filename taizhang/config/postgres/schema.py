@@ -8,13 +8,10 @@ from typing import Any
 
 import psycopg
 from django.apps import apps
-from django.conf import settings
-from django.core.cache import cache
 from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.db.models import Model
-from django.utils import timezone
 from psycopg import sql
 
 from taizhang.config.installed_apps import LIBRARY_APPS, PACKAGE
@@ -44,13 +41,8 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
 
     A second process waits until the first has finished, and then finds nothing to do.
     """
+    from taizhang.config.repairs.pending import note_pending_repairs, run_pending_repairs
     from taizhang.core.verification.digests import track_migration
-    from taizhang.domain.assessments.actions.assessments import add_missing_seals
-    from taizhang.domain.assignments.actions.demands import merge_demands
-    from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
-    from taizhang.domain.records.actions.doubts import mark_unshown_records
-    from taizhang.domain.records.actions.points import reverse_doubted_points
-    from taizhang.domain.records.evidence.originals import erase_originals
     from taizhang.domain.registers.actions.effects.names import rename_entries
     from taizhang.domain.registers.actions.upkeep import update_all_turns
     from taizhang.web.ui.clock import now
@@ -59,19 +51,15 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
         cursor.execute("SELECT pg_advisory_lock(%s)", [MIGRATING])  # The lock is released when this connection closes.
     _prepare()
     refuse_newer_data()
+    note_pending_repairs()
     if use_schema_file:
         load_schema_file()
     with track_migration():
         call_command("migrate", interactive=False, verbosity=verbosity)
-    erase_originals()  # No transaction can bring a file back, so this follows the migrations.
-    _clear_cache()
-    add_missing_seals(by=system_actor(timezone.now()))
-    reverse_doubted_points(system_actor(now()))
-    mark_unshown_records(by=system_actor(now()))
+    run_pending_repairs()
+    # The names and turns of entries are stored results of the code, which any version may calculate differently.
     rename_entries(by=system_actor(now()))
-    link_stored_applicants(by=system_actor(now()))
     update_all_turns(by=system_actor(now()))
-    merge_demands(by=system_actor(now()))
     with connection.cursor() as cursor:
         cursor.execute("SELECT current_user")
         owner = cursor.fetchone()[0]
@@ -132,16 +120,6 @@ def create_extensions(target: psycopg.Connection[Any]) -> None:
     target.execute(sql.SQL("CREATE SCHEMA IF NOT EXISTS {}").format(schema))
     for extension in EXTENSIONS:
         target.execute(sql.SQL("CREATE EXTENSION IF NOT EXISTS {} SCHEMA {}").format(sql.Identifier(extension), schema))
-
-
-def _clear_cache() -> None:
-    """Clear the default cache if its folder exists.
-
-    Earlier versions stored searches there, and the request counts of pages that keep their users anonymous.
-    """
-    options: Any = settings.CACHES["default"]
-    if Path(options["LOCATION"]).exists():
-        cache.clear()
 
 
 def _prepare() -> None:

@@ -15,9 +15,9 @@ from unittest.mock import Mock
 import pytest
 from PIL import Image, ImageCms
 
+from taizhang.config.repairs.files import erase_originals
 from taizhang.domain.records.actions.evidence import get_served_path, store_evidence
 from taizhang.domain.records.evidence import store
-from taizhang.domain.records.evidence.originals import erase_originals
 from taizhang.domain.records.evidence.pictures import has_metadata
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.records.retention import drafts
@@ -25,6 +25,7 @@ from taizhang.kernel.ids import uuid7
 from tests.domain.records.helpers import lying, marked_picture, picture
 from tests.domain.refusals import refused
 from tests.support.factories import records
+from tests.support.factories.orgs import SEED
 from tests.support.factories.records import Upload
 from tests.support.snapshots import built_once
 
@@ -228,7 +229,7 @@ def test_an_upgrade_erases_the_originals_of_pictures_that_no_page_serves(branch,
     for content in (picture(), marked_picture("PNG", "without a row")):
         assert store_as_before(content) not in kept
     for _run in range(2):
-        erase_originals()
+        erase_originals(by=SEED)
         assert set(lying(files)) == kept
 
 

@@ -5,13 +5,14 @@ from uuid import uuid4
 
 import pytest
 
+from taizhang.config.repairs.points import reverse_doubted_points
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
 from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.points import comparisons as point_comparisons
 from taizhang.domain.points.actions.entries import reverse_entry
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records import comparisons
-from taizhang.domain.records.actions.points import reverse_doubted_points, update_record_points
+from taizhang.domain.records.actions.points import update_record_points
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.models import Activity, Claim
@@ -89,7 +90,7 @@ def test_an_upgrade_reverses_the_points_of_doubted_duties(branch):
     approve(branch.submit("L05", topics=()), branch.reviewer)  # An empty second record earns nothing.
     assert count_points() == (2, 9)
     Claim.objects.update(doubted=True)
-    reverse_doubted_points(branch.reviewer)
+    reverse_doubted_points(by=branch.reviewer)
     assert count_points() == (0, 0)
 
 

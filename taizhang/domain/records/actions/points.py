@@ -3,22 +3,18 @@
 from collections.abc import Collection, Iterable, Sequence
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef
-
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
-from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.points.actions.revisions import revise_points
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Award, PointSource, calculate_awards
-from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.doubts import find_stored_unshown_kinds
 from taizhang.domain.records.facts import FACTS_SOURCE
 from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.lateness import load_shares_of_duty
-from taizhang.domain.records.models import Activity, Claim
+from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import SubmittedGathering, award_gatherings, load_gatherings
 from taizhang.kernel.errors import N_
 from taizhang.kernel.workflow import State
@@ -59,20 +55,6 @@ def update_points_of_facts(duty_ids: Collection[UUID], by: Actor) -> None:
         source = PointSource(*origin, round=entry.round, kind=FACTS_SOURCE, shares=shares)
         earned = calculate_awards(PacksByDay.load().require_on(entry.happened_on), source)
         revise_points(source=source, earned=earned, because=in_site_language(RECALCULATED), by=by)
-
-
-def reverse_doubted_points(by: Actor) -> None:
-    """Reverse the points that data formats up to version 18 awarded for duties in doubt.
-
-    Locked periods are left unchanged.
-    """
-    entries = PointEntry.objects.active().filter(
-        source_id=OuterRef("activity_id"), institution=OuterRef("duty__institution")
-    )
-    claims = list(Claim.objects.filter(IN_DOUBT, Exists(entries)).select_related("duty"))
-    unsealed = set(leave_out_sealed([claim.duty for claim in claims]))
-    locked = {claim.activity_id for claim in claims if claim.duty not in unsealed}
-    update_record_points(activity_ids={claim.activity_id for claim in claims} - locked, by=by)
 
 
 def _find_unshown(activity: Activity, packs: PacksByDay) -> set[str]:

@@ -1,13 +1,19 @@
-"""Delete the originals of pictures, which earlier versions stored beside the copies that pages serve."""
+"""Delete the files with personal data that earlier versions left in the data folder."""
+
+from pathlib import Path
+from typing import Any
 
 from django.apps import apps
+from django.conf import settings
+from django.core.cache import cache
 
+from taizhang.core.actor import Actor
 from taizhang.domain.records.evidence import store
 from taizhang.domain.records.evidence.pictures import has_metadata
 from taizhang.domain.records.models import StoredFile
 
 
-def erase_originals() -> None:
+def erase_originals(*, by: Actor) -> None:
     """Delete the stored original of each picture, keeping the metadata-free copy that pages serve.
 
     Some originals have no database row, because their upload was refused or an older backup was restored. However, a
@@ -24,3 +30,13 @@ def erase_originals() -> None:
     for path in store.list_files():
         if path.name not in needed and (path.name in uploaded or has_metadata(path)):
             path.unlink(missing_ok=True)
+
+
+def clear_cache(*, by: Actor) -> None:
+    """Clear the default cache if its folder exists.
+
+    Earlier versions stored searches there, and the request counts of pages that keep their users anonymous.
+    """
+    options: Any = settings.CACHES["default"]
+    if Path(options["LOCATION"]).exists():
+        cache.clear()
