@@ -6,6 +6,7 @@ from pathlib import Path
 
 import psycopg
 import pytest
+from django.db.migrations.loader import MigrationLoader
 
 from taizhang.config.postgres.schema_file import SCHEMA_FILE, read_listed_migrations
 from taizhang.config.postgres.server import OWNER_ROLE
@@ -88,5 +89,7 @@ def test_a_failed_load_leaves_nothing_and_the_next_runs_further_migrations(empty
     databases.migrate(empty_database, **variables)
     rows = read_rows(empty_database)
     assert "extra_keys" in rows
-    assert len(rows["django_migrations"]) == len(read_listed_migrations(SCHEMA_FILE.read_text("utf-8"))) + 1
+    listed = read_listed_migrations(SCHEMA_FILE.read_text("utf-8"))
+    originals = {key for squashed in MigrationLoader(None).replacements.values() for key in squashed.replaces}
+    assert len(rows["django_migrations"]) == len({*listed, *originals}) + 1
     assert count_transactions(empty_database) == 2, "The file was not used. Run ./dev fix."
