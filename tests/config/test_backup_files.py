@@ -2,9 +2,7 @@
 
 import gzip
 import io
-import lzma
 import random
-import shutil
 import tarfile
 import tracemalloc
 from pathlib import Path
@@ -20,11 +18,11 @@ from taizhang.config.backups.sources import open_source
 from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.config.messages import InstallationError
 from taizhang.config.postgres.dumps import count_dumped_rows, extract_schema
+from tests.operation.releases.stored import unpack_backup
 
 pytestmark = pytest.mark.slow
 KEYS = {name: bytes(range(length)) for name, length in KEY_LENGTHS.items()}
 MANIFEST = Manifest("2018-05-31T08:00:00+00:00", "0.1.0", 15, "public", None, {})
-RELEASE = Path(__file__).parents[1] / "releases" / "904d05f"
 HEADER = encryption.HEADER.size + encryption.CRC_BYTES
 PIECE = PIECE_BYTES + TAG_BYTES
 NAME = "王秀英".encode()
@@ -125,8 +123,7 @@ def test_an_earlier_backup_needs_its_passphrase(tmp_path: Path, refusal) -> None
 
 
 def test_an_earlier_backup_whose_dump_broke_off_is_refused(tmp_path: Path) -> None:
-    for part in ("files", "keys"):
-        shutil.copy(RELEASE / f"{part}.tar.xz", tmp_path)
+    (unpack_backup(1, tmp_path) / "district.sql").unlink()
     start = b"-- Name: access_account; Type: TABLE; Schema: public; Owner: taizhang_owner\n"
     (tmp_path / "district.sql.gz").write_bytes(gzip.compress(start))
     with pytest.raises(DamagedBackup):
@@ -172,8 +169,8 @@ def test_the_rows_of_a_dump_are_counted_whatever_they_say() -> None:
     assert count_dumped_rows(io.BytesIO(dump)) == {"a": 2, "b": 0}
 
 
-def test_an_earlier_dump_loses_the_index_that_postgresql_14_cannot_read() -> None:
-    with lzma.open(RELEASE / "district.sql.xz") as dump:
+def test_an_earlier_dump_loses_the_index_that_postgresql_14_cannot_read(tmp_path: Path) -> None:
+    with (unpack_backup(1, tmp_path) / "district.sql").open("rb") as dump:
         indexes = [line for line in dump if line.startswith(b"CREATE UNIQUE INDEX")]
     kept = list(extract_schema(indexes, "public", "public"))
     assert len(kept) == len(indexes) - 1

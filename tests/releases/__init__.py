@@ -1,1 +1,1 @@
-"""Stored data of every format version. The tests are in tests/operation/releases."""
+"""The data of every stored format, and the record of what programs see. The tests are in tests/operation/releases."""

@@ -18,13 +18,14 @@ import pytest
 import xlsxwriter
 
 from tests.operation.bundle.old_server import BUSYBOX_PACKAGE, HOME, OldServer, boot_old_server
+from tests.operation.releases.stored import FORMATS, unpack_backup
 from tests.support import programs
-from tools.bundle.commands import REPOSITORY, run
+from tools.bundle.commands import run
 
 pytestmark = [pytest.mark.real_clock, pytest.mark.xdist_group("bundle"), pytest.mark.release]
 TOP = "/opt/党建 台账/taizhang-moved"
 TAIZHANG = "/bin/taizhang"  # a link to the launcher
-RELEASE = REPOSITORY / "tests" / "releases" / "17d7f1f9"  # It has the stored format of commit 15b4815f.
+EARLIER_FORMAT = 5
 # bytes.
 MEMORY = Path("/dev/shm")
 ENOUGH_MEMORY = 6 << 30
@@ -220,11 +221,11 @@ def test_a_backup_is_restored_into_another_folder(district: District) -> None:
 
 
 def test_an_earlier_stored_format_is_upgraded(server: OldServer) -> None:
-    shutil.copytree(RELEASE, server.locate("/tmp/earlier"))
+    unpack_backup(EARLIER_FORMAT, server.locate("/tmp/earlier"))
     run("chmod", "-R", "a+rX", server.locate("/tmp/earlier"))
     other = {"TAIZHANG_HOME": f"{HOME}/upgraded"}
     server.run(TAIZHANG, "restore", "/tmp/earlier", **other)
-    rows = json.loads((RELEASE / "expected.json").read_text("utf-8"))["rows"]
+    rows = json.loads((FORMATS[EARLIER_FORMAT] / "expected.json").read_text("utf-8"))["rows"]
     # The upgrade adds a person for each stored application.
     stored = query(server, "SELECT count(*) FROM orgs_person WHERE applicant_of_id IS NULL", **other)
     assert stored == [str(rows["orgs_person"])]

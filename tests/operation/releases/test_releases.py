@@ -1,9 +1,10 @@
 """Whoever upgrades finds his district as it was: a backup of each released version, opened by today's program.
 
-tests/releases/2250b65d/README.md explains how to add a stored format.
+tests/releases/README.md explains how to add a stored format.
 """
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -20,38 +21,14 @@ from taizhang.domain.records.evidence import store
 from taizhang.domain.records.models import Evidence
 from tests.operation.releases import reading
 from tests.operation.releases.districts import DAY, open_district
-from tests.operation.releases.stored import STORED_RELEASES
+from tests.operation.releases.stored import FORMATS, STORED_RELEASES
 from tests.support import databases
 
-RELEASES = (
-    "904d05f",
-    "2250b65d",
-    "6fd8dcfd",
-    "c5e69e9a",
-    "17d7f1f9",
-    "f2793054",
-    "24637e03",
-    "92ad1200",
-    "5a7196d5",
-    "60fb3595",
-    "c2aa6066",
-    "338decfd",
-    "beedc647",
-    "6b8a711f",
-    "bb9c09c7",
-    "13ba70f9",
-    "588da922",
-    "50adb888",
-    "7e10800a",
-    "980ae507",
-    "44b4a501",
-    "2227cd85",
-    "9672c66a",
-    "cb5eb10d",
-    "4318b4da",
-)
-ALWAYS_OPENED = (RELEASES[0], RELEASES[-1])  # The oldest passes through every later migration.
-CASES = [name if name in ALWAYS_OPENED else pytest.param(name, marks=pytest.mark.repetition) for name in RELEASES]
+ALWAYS_OPENED = (min(FORMATS), max(FORMATS))  # The oldest passes through every later migration.
+CASES = [
+    pytest.param(number, id=f"format{number:02}", marks=() if number in ALWAYS_OPENED else pytest.mark.repetition)
+    for number in FORMATS
+]
 MOVED_ROWS = {"assessments_votecount": "ballots_count"}  # tables whose rows a migration took to another
 pytestmark = pytest.mark.slow
 
@@ -67,13 +44,14 @@ class District:
 @pytest.fixture(scope="module", params=CASES)
 def district(request, django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[District]:
     with django_db_blocker.unblock(), open_district(request.param, tmp_path_factory.mktemp("home")):
-        yield District(corrected(STORED_RELEASES / request.param), reading.rows())
+        yield District(corrected(FORMATS[request.param]), reading.rows())
 
 
 def corrected(kept: Path) -> dict[str, Any]:
     """What the released version said, less what it said wrongly."""
     expected = json.loads((kept / "expected.json").read_text("utf-8"))
-    for each in yaml.safe_load((kept / "corrections.yaml").read_text("utf-8")) or ():
+    corrections = kept / "corrections.yaml"
+    for each in yaml.safe_load(corrections.read_text("utf-8")) if corrections.exists() else ():
         assert each["because"], f"say why {each['what']} is another now"
         *above, last = each["what"]
         place = expected
@@ -81,6 +59,12 @@ def corrected(kept: Path) -> dict[str, Any]:
             place = place[name]
         place[last] = each["now"]
     return expected
+
+
+def test_every_format_of_the_table_has_its_folder() -> None:
+    rows = re.findall(r"^\| (\d+) \| \S+ \| `(\w+)` \|", (STORED_RELEASES / "README.md").read_text("utf-8"), re.M)
+    assert [f"{number:0>2}-{commit}" for number, commit in rows] == [folder.name for folder in FORMATS.values()]
+    assert list(FORMATS) == list(range(1, len(FORMATS) + 1))
 
 
 def test_no_row_is_lost(district):

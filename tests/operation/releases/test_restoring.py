@@ -1,8 +1,7 @@
-"""One district, stored by 904d05f, on its way through the oldest and the newest PostgreSQL."""
+"""One district, stored in format 1, on its way through the oldest and the newest PostgreSQL."""
 
 import gzip
 import json
-import lzma
 import os
 import subprocess
 import sys
@@ -18,10 +17,9 @@ from taizhang.config.postgres.binaries import SYSTEM, find_binaries
 from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE, PostgresServer
 from taizhang.config.postgres.takeover import take_over
 from tests.operation.releases.servers import name_database, read_contents
-from tests.operation.releases.stored import STORED_RELEASES
+from tests.operation.releases.stored import FORMATS, unpack_backup
 from tests.support import databases, programs
 
-KEPT = STORED_RELEASES / "904d05f"
 DEBIAN_POSTGRES = 15
 OLD_SERVER = SYSTEM / f"lib/postgresql/{DEBIAN_POSTGRES}/bin"
 ON_OLDEST = {"TAIZHANG_PG_BIN": str(OLD_SERVER)}
@@ -72,8 +70,9 @@ def district(tmp_path_factory: pytest.TempPathFactory) -> Iterator[District]:
     folder = tmp_path_factory.mktemp("restoring")
     home, passphrase, backup, keys = (folder / name for name in ("home", "backup.key", "today.backup", "today.keys"))
     passphrase.write_text("a passphrase of the tests\n")
+    plain = unpack_backup(1, tmp_path_factory.mktemp("plain"))
     for part in ("district.sql", "files.tar", "keys.tar"):
-        content = gzip.compress(lzma.decompress((KEPT / f"{part}.xz").read_bytes()), 1)
+        content = gzip.compress((plain / part).read_bytes(), 1)
         seal = [OPENSSL, "enc", "-aes-256-cbc", "-pbkdf2", "-pass", f"file:{passphrase}"]
         subprocess.run([*seal, "-out", folder / f"{part}.gz.enc"], input=content, check=True)
     output = taizhang(home, "restore", folder, "--keys", passphrase, **ON_OLDEST)
@@ -83,7 +82,7 @@ def district(tmp_path_factory: pytest.TempPathFactory) -> Iterator[District]:
 
 
 def test_a_backup_of_the_earlier_shell_lines_opens_on_the_oldest_server(district: District) -> None:
-    count = json.loads((KEPT / "expected.json").read_text("utf-8"))["trail"]["count"]
+    count = json.loads((FORMATS[1] / "expected.json").read_text("utf-8"))["trail"]["count"]
     assert f"The audit trail is complete: {count} rows." in district.output
     assert "The stored data matches" in district.output
     assert PostgresServer(district.home).version == DEBIAN_POSTGRES

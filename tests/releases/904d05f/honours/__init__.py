@@ -1,1 +1,0 @@
-"""Honours of organisations: a module written by the guides of this version. It is never changed."""
