@@ -60,6 +60,7 @@ pytest_plugins = [
     "tests.support.plugins.chromium",
     "tests.support.plugins.durations",
     "tests.support.plugins.file_readers",
+    "tests.support.plugins.record",
     "tests.support.plugins.repeatable",
     "tests.support.plugins.selection",
     "tests.support.plugins.action_writes",  # after the plugin that it imports

@@ -1,1 +1,1 @@
-"""The two promises: old programs keep working, and the data in tests/releases opens."""
+"""The two promises: programs see what the record says, and the data in tests/releases opens."""

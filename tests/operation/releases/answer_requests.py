@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from itertools import islice, product
+from typing import Any
 from uuid import UUID
 
 from django.apps import apps
@@ -15,7 +16,6 @@ from taizhang.domain.registers.models import Register
 from taizhang.domain.reviews.models import Submission
 from taizhang.web.api.openapi import describe_api
 from tests.operation.releases.answers import Answer, Reader
-from tests.operation.releases.former_exports import FORMER_EXPORTS
 from tests.support.site_routes import addresses
 
 DISTRICT = "chenhaogui"
@@ -52,19 +52,42 @@ FURTHER = (
     "/api/v1/indicators/table?table=duties",
     "/api/v1/indicators/table?table=members",
     "/api/v1/indicators/table?table=summary&period=2018-Q1",
-    "/duties/?period=2018&format=xlsx",
+    "/indicators/?table=summary&layout=lines&format=xlsx",
+    "/indicators/?table=summary&layout=lines&period=2018-M04&format=xlsx",
     "/indicators/rows/?i=members&format=xlsx",
-    "/summary/?period=2018-M04&format=xlsx",
+    "/ledger/?view=duties&period=2018&format=xlsx",
+    "/ledger/?view=grid&month=5&format=xlsx",
 )
 
 
-def record_answers(export_routes: set[str]) -> dict[str, Answer]:
-    """Send all requests, and describe their answers."""
+def list_offers(export_routes: set[str]) -> dict[str, dict[str, Any]]:
+    """List the address of each export and of each reading endpoint, with the type or the choices of each parameter."""
+    offers: dict[str, dict[str, Any]] = {pattern: {} for pattern in _list_exports(export_routes)}
+    for pattern, operations in describe_api()["paths"].items():
+        if "get" in operations:
+            parameters = [each for each in operations["get"].get("parameters", ()) if each["in"] == "query"]
+            described = " ".join(sorted(map(_describe_parameter, parameters)))
+            offers[pattern] = {"parameters": described} if described else {}
+    return offers
+
+
+def _describe_parameter(parameter: dict) -> str:
+    schema = _get_schema(parameter)
+    kind = "|".join(map(str, schema.get("enum", ()))) or schema.get("type", "")
+    return f"{parameter['name']}{'!' if parameter.get('required') else ''}:{kind}"
+
+
+def _get_schema(parameter: dict) -> dict:
+    return parameter["schema"].get("anyOf", [parameter["schema"]])[0]
+
+
+def find_answers(export_routes: set[str]) -> dict[str, Answer]:
+    """Find the requests that are worth recording, and describe their answers."""
     reader = Reader()
     answers = {}
     for pattern, operations in describe_api()["paths"].items():
         if "get" in operations:
-            answers.update(_record_endpoint(reader, pattern, operations["get"].get("parameters", ())))
+            answers.update(_ask_endpoint(reader, pattern, operations["get"].get("parameters", ())))
     for pattern in _list_exports(export_routes):
         tries = (_find_subject(reader, user, pattern) for user in (STREET, DISTRICT, BRANCH, *OTHERS))
         answers.update(islice(((request, answer) for request, answer in tries if "sheets" in answer), 1))
@@ -75,14 +98,13 @@ def record_answers(export_routes: set[str]) -> dict[str, Answer]:
 
 
 def _list_exports(routes: set[str]) -> Iterator[str]:
-    yield from FORMER_EXPORTS.values()
     for route in addresses():
         if route.name in routes and "GET" in route.gate.methods:
-            yield "/" + re.sub(r"<\w+:(\w+)>", r"{\1}", route.pattern) + "?format=xlsx"
+            yield _add_filter("/" + re.sub(r"<\w+:(\w+)>", r"{\1}", route.pattern), "format", "xlsx")
 
 
-def _record_endpoint(reader: Reader, pattern: str, parameters: list[dict]) -> Iterator[tuple[str, Answer]]:
-    """Ask as each level, and then with each filter as the lowest level that gets rows. Fields are recorded once."""
+def _ask_endpoint(reader: Reader, pattern: str, parameters: list[dict]) -> dict[str, Answer]:
+    """Ask as each level, and then with each filter as the lowest level that gets rows."""
     filters = {parameter["name"]: parameter for parameter in parameters if parameter["in"] == "query"}
     for name, parameter in filters.items():
         if name == "limit":
@@ -90,14 +112,12 @@ def _record_endpoint(reader: Reader, pattern: str, parameters: list[dict]) -> It
         elif parameter.get("required"):
             pattern = _add_filter(pattern, name, REQUIRED_VALUES[name])
     answers = dict(_find_subject(reader, user, pattern) for user in (BRANCH, STREET, DISTRICT))
-    fullest = max(answers, key=lambda request: len(answers[request].get("fields", ())))
     lowest = next((request for request, answer in answers.items() if _count_rows(answer) > 1), None)
     for name, parameter in filters.items() if lowest else ():
         for value in _list_filter_values(parameter):
             request = _add_filter(lowest, name, value)
             answers[request] = reader.ask(request)
-    for request, answer in answers.items():
-        yield request, {key: value for key, value in answer.items() if key != "fields" or request == fullest}
+    return answers
 
 
 def _add_filter(address: str, name: str, value: object) -> str:
@@ -106,7 +126,7 @@ def _add_filter(address: str, name: str, value: object) -> str:
 
 def _list_filter_values(parameter: dict) -> list[str]:
     name = parameter["name"]
-    schema = parameter["schema"].get("anyOf", [parameter["schema"]])[0]
+    schema = _get_schema(parameter)
     if parameter.get("required") or name == "sort":
         return []
     if name in QUERY_VALUES:

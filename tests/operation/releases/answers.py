@@ -1,13 +1,14 @@
-"""Describe what a read request answers, and compare that with the answer of a release.
+"""Describe what a read request answers.
 
 A request is a user name and an address, with a space between them.
 """
 
 import re
-from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping
 from hashlib import sha256
 from io import BytesIO
+from types import NoneType
 from typing import Any
 
 from django.db import transaction
@@ -19,12 +20,11 @@ from tests.web.signed import browser_of
 
 Answer = dict[str, Any]
 
-# These answers describe the product, not the district, so their lists may grow.
-CATALOGUES = ("/api/v1/indicators", "/api/v1/me", "/api/v1/openapi.json", "/api/v1/templates")
 SUMMED = ("/api/v1/indicators/table", "/api/v1/measures")
 # The sentences of messages may be reworded, and an upgrade adds to the audit trail, which has its own hashes.
 FREE_CELLS = re.compile(r"column 1 of 消息|column \d+ of 审计日志")
 MAX_TEXT_LENGTH = 600  # characters
+JSON_TYPES = {dict: "object", list: "list", str: "text", int: "number", float: "number", bool: "flag", NoneType: "null"}
 
 
 class Reader:
@@ -44,23 +44,18 @@ class Reader:
         return answer
 
 
-def list_breaks(request: str, released: Answer, current: Answer) -> Iterator[str]:
-    """Yield the keys of a released answer whose values have changed otherwise than by an addition at the end."""
-    is_catalogue = request.split(" ")[1].partition("?")[0] in CATALOGUES
-    for key, before in released.items():
-        now = current.get(key)
-        if FREE_CELLS.fullmatch(key):
-            is_kept = now is not None
-        elif now is None or before is None:
-            is_kept = now == before
-        elif key == "fields":
-            is_kept = set(before) <= set(now)
-        elif isinstance(before, list):
-            is_kept = now[: len(before)] == before
-        else:
-            is_kept = now >= before if is_catalogue and key.startswith("rows") else now == before
-        if not is_kept:
-            yield key
+def omit_repeated_fields(answers: Mapping[str, Answer]) -> dict[str, Answer]:
+    """Keep each list of fields only in the first of the requests to one path that are answered with it."""
+    seen = set()
+    shortened: dict[str, Answer] = {}
+    for request in sorted(answers):
+        path = request.split(" ")[1].partition("?")[0]
+        shortened[request] = {}
+        for key, value in answers[request].items():
+            if not key.startswith("fields") or (path, key, str(value)) not in seen:
+                shortened[request][key] = value
+                seen.add((path, key, str(value)))
+    return shortened
 
 
 def abridge(values: Iterable[str]) -> str:
@@ -87,18 +82,20 @@ def _describe(client: Client, address: str) -> Answer:
 
 def _describe_json(parts: list[Any], *, is_summed: bool) -> Answer:
     """List the fields with their types, and count the rows of the outermost lists over all parts of an answer."""
-    fields = set()
+    types = defaultdict(set)
     numbers = Counter()
     for path, value in (item for part in parts for item in flatten(part, "")):
-        is_number = type(value) in (int, float)
-        fields.add(path)
+        types[path].add(JSON_TYPES[type(value)])
         if isinstance(value, list) and "[]" not in path:
             numbers[f"rows of {path}"] += len(value)
-        elif is_number and is_summed:
+        elif type(value) in (int, float) and is_summed:
             numbers[f"sum of {path}"] += value
-        if isinstance(value, str | int | float):
-            fields.add(f"{path}:{'number' if is_number else type(value).__name__}")
-    return {**{key: round(number, 4) for key, number in numbers.items()}, "fields": sorted(fields - {""})}
+    fields = defaultdict(list)
+    for path in sorted(types.keys() - {""}):
+        parent, _dot, name = path.rpartition(".")
+        fields[f"fields of {parent}" if parent else "fields"].append(f"{name}:{'|'.join(sorted(types[path]))}")
+    answer = {key: round(number, 4) for key, number in sorted(numbers.items())}
+    return answer | {key: " ".join(names) for key, names in fields.items()}
 
 
 def flatten(value: Any, path: str) -> Iterator[tuple[str, Any]]:
@@ -121,10 +118,11 @@ def _describe_workbook(content: bytes, address: str) -> Answer:
         wide = [number for number, row in enumerate(rows[:5], 1) if sum(map(bool, row)) > 1]
         for number in wide[: 3 if "return.xlsx" in address else 1]:
             answer[f"row {number} of {name}"] = rows[number - 1]
-        if address.startswith("/summary/"):  # Its rows are what other workbooks have as columns.
+        if "layout=lines" in address:  # Its rows are what other workbooks have as columns.
             answer[f"lines of {name}"] = [row[1] for row in rows]
         else:
             answer[f"rows of {name}"] = len(rows)
         for number, cells in enumerate(zip(*rows, strict=True), 1):
-            answer[f"column {number} of {name}"] = abridge(cells)
+            if not FREE_CELLS.fullmatch(key := f"column {number} of {name}"):
+                answer[key] = abridge(cells)
     return answer

@@ -1,19 +1,9 @@
-"""Extract the codes of refusals from the source. To store those of a release, run this with its commit:
-
-python -m tests.operation.releases.refusal_codes COMMIT
-"""
+"""Extract the codes of refusals from the source."""
 
 import ast
 import re
-import subprocess
-import sys
 from collections.abc import Iterable, Iterator, Mapping
-from io import BytesIO
-from zipfile import ZipFile
 
-from tests.operation.releases.stored import STORED_RELEASES
-
-STORED = STORED_RELEASES / "refusals"
 CODE = re.compile(r"[a-z_*-]+(\.[a-z0-9_*-]+)+")
 REASON = re.compile(r"[a-z][a-z0-9_-]*")
 REFUSING = re.compile(r"refus|error|problem|fault|^say$|^check$", re.IGNORECASE)
@@ -29,14 +19,6 @@ def extract_codes(sources: Iterable[bytes]) -> set[str]:
             if isinstance(node, ast.Call):
                 codes.update(_list_codes(node, constants))
     return codes
-
-
-def store_codes(commit: str) -> None:
-    """Write the codes of a commit to a file of its name."""
-    packed = subprocess.check_output(["git", "archive", "--format=zip", "-0", commit, "taizhang/*.py"])
-    with ZipFile(BytesIO(packed)) as archive:
-        codes = extract_codes(archive.read(name) for name in archive.namelist())
-    (STORED / f"{commit}.txt").write_text("".join(f"{code}\n" for code in sorted(codes)))
 
 
 def _list_codes(call: ast.Call, constants: Mapping[str, ast.expr]) -> Iterator[str]:
@@ -75,7 +57,3 @@ def _list_texts(node: ast.expr, constants: Mapping[str, ast.expr]) -> list[str]:
         case ast.JoinedStr(parts):
             return ["".join(part.value if isinstance(part, ast.Constant) else "*" for part in parts)]
     return []
-
-
-if __name__ == "__main__":
-    store_codes(sys.argv[1])

@@ -1,25 +1,22 @@
-"""Programs keep what earlier releases told them: the codes of refusals, and the limits of calculated numbers."""
+"""Programs rely on the codes of refusals, and on the limits of calculated numbers."""
 
 from pathlib import Path
 
 import pytest
-import yaml
 
 import taizhang
 from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.values.validation import describe_values
 from taizhang.packs import REGISTERS
-from tests.operation.releases.refusal_codes import STORED, extract_codes
+from tests.operation.releases.refusal_codes import extract_codes
+from tests.support.plugins.record import Record
 
 pytestmark = pytest.mark.slow
 
 
-def test_every_released_code_still_exists_or_is_retired_with_a_reason():
-    released = {code for path in STORED.glob("*.txt") for code in path.read_text().split()}
-    current = extract_codes(path.read_bytes() for path in Path(taizhang.__file__).parent.rglob("*.py"))
-    retired = yaml.safe_load((STORED / "retired.yaml").read_text("utf-8"))
-    explained = {code for code, reason in retired.items() if reason}
-    assert released - current == explained, "Restore the code, or correct tests/releases/refusals/retired.yaml."
+def test_the_codes_of_refusals_are_those_of_the_record(programs_record: Record) -> None:
+    codes = extract_codes(path.read_bytes() for path in Path(taizhang.__file__).parent.rglob("*.py"))
+    programs_record.compare("refusal_codes", {code: {} for code in codes})
 
 
 def test_a_code_is_found_however_it_is_passed_but_not_where_it_is_only_compared():

@@ -29,7 +29,6 @@ from tests.everywhere.authorization.matrix import ROWS
 from tests.everywhere.authorization.rights import BELOW, OWN, PLACES, ROLES
 from tests.everywhere.authorization.world import MOMENT, World
 from tests.journeys.browser.personal_pages import ADDRESSES
-from tests.operation.releases.former_exports import FORMER_EXPORTS
 from tests.support.factories import exams, registers
 from tests.support.scenarios.district import browser_of, seen_lately
 from tests.support.site_routes import addresses, locate
@@ -40,12 +39,17 @@ READERS = (("D", OWN), ("D", BELOW), ("O", OWN), ("S", OWN), ("M", OWN), ("Y", O
 # These lists have other columns for a street or a branch than for the district.
 VARIANTS = (
     ("learning:hours", "secretary", "/learning/?format=xlsx"),
-    ("scores:below", "street_officer", FORMER_EXPORTS["scores:below"]),
-    ("scores:below", "secretary", FORMER_EXPORTS["scores:below"]),
+    ("scores below", "street_officer", "/scores/?view=below&format=xlsx"),
+    ("scores below", "secretary", "/scores/?view=below&format=xlsx"),
 )
-# The sheets or titles of these are named after their subject, which was the first branch in the first releases.
+# These lists have other columns than their routes have without a query.
+FURTHER_LISTS = {
+    "ledger of a month": "/ledger/?view=grid&month=5&format=xlsx",
+    "summary": "/indicators/?table=summary&layout=lines&format=xlsx",
+}
+# The sheets or titles of these are named after their subject.
 OF_THE_BRANCH = (
-    *("ledger:ledger", "ledger:organization", "ledger:person", "ledger:workbook", "summary"),
+    *("ledger:ledger", "ledger:organization", "ledger:person"),
     *("points:mine", "points:person", "points:points", "registers:workbook", "statistics:workbook"),
 )
 # Where headings stand: the first and the last row, and then the first and the last column.
@@ -118,7 +122,7 @@ class Crawl:
         for route in sorted(addresses(), key=lambda route: route.name):
             is_page = route.gate and "GET" in route.gate.methods and not route.name.startswith("api:")
             readers = [reader for reader in READERS if is_page and ROWS[route.name].right.allows(*reader)]
-            if readers and "?view=" not in route.name:  # Views are asked for at their former addresses.
+            if readers:
                 yield from self._download_each_form(_build_export(self.world, route.name, *readers[0]))
         for export in _list_further_exports(self.world):
             downloads = self._download_each_form(export)
@@ -182,11 +186,8 @@ def _list_further_exports(world: World) -> Iterator[Export]:
     reason = {"because": "核对党员信息"}
     yield from (Export(f"{name} for {user}", user, address) for name, user, address in VARIANTS)
     for route in OF_THE_BRANCH:
-        name = f"{route} for secretary"
-        if route in FORMER_EXPORTS:
-            yield Export(name, "secretary", FORMER_EXPORTS[route])
-        else:
-            yield replace(_build_export(world, route, "S", OWN), name=name)
+        yield replace(_build_export(world, route, "S", OWN), name=f"{route} for secretary")
+    yield Export("summary for secretary", "secretary", FURTHER_LISTS["summary"])
     for about in ("organization", "post"):
         yield Export(f"imports_template of {about}", officer, reverse("imports_template", query={"about": about}))
     yield Export("imports_corrections", "street_officer", _send_faulty_roster(world))
@@ -195,7 +196,7 @@ def _list_further_exports(world: World) -> Iterator[Export]:
     yield Export("people_disclosure", officer, reverse("people_disclosure"), reason)
     yield Export("exchange_export", officer, reverse("exchange_export"), {"organization": "410103", **reason})
     yield Export("me:export", _give_member_every_sheet(world), reverse("me:export"), reason)
-    yield from (Export(name, officer, address) for name, address in FORMER_EXPORTS.items())
+    yield from (Export(name, officer, address) for name, address in FURTHER_LISTS.items())
     address = reverse("registers:disclosure", args=["umbrellas"])
     yield Export("registers:disclosure", officer, address, reason, BELOW_TITLE)
     yield from _list_register_exports()

@@ -9,8 +9,7 @@ from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.file_formats.origins import Origin, read_origin
 from tests.everywhere.authorization.matrix import ROWS
-from tests.everywhere.crawls.exports.crawl import Download
-from tests.operation.releases.former_exports import FORMER_EXPORTS
+from tests.everywhere.crawls.exports.crawl import FURTHER_LISTS, Download
 from tests.web.round_trips_helpers import look
 
 FEWEST_LISTS = 50
@@ -22,7 +21,7 @@ def check_round_trips(downloads: list[Download], folder: Path) -> Iterator[str]:
     lists = 0
     for download in downloads:
         export = download.export
-        if download.language == "en" or export.form or not (export.name in ROWS or export.name in FORMER_EXPORTS):
+        if download.language == "en" or export.form or not (export.name in ROWS or export.name in FURTHER_LISTS):
             continue
         file.write_bytes(download.content)
         origin = read_origin(file)
