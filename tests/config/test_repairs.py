@@ -15,7 +15,8 @@ from django.db.migrations.recorder import MigrationRecorder
 from taizhang.config.postgres import schema
 from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from taizhang.config.repairs import pending
-from taizhang.config.repairs.catalogue import REPAIRS, Repair
+from taizhang.config.repairs.catalogue import REPAIRS
+from taizhang.config.repairs.definitions import Repair
 from taizhang.core.actor import Actor
 
 pytestmark = pytest.mark.slow
