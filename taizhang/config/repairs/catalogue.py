@@ -12,12 +12,14 @@ from taizhang.domain.assignments.actions.demands import merge_demands
 from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
 from taizhang.domain.records.actions.doubts import mark_unshown_records
 
+# Earlier versions noted no pending repairs, so one of their upgrades may have stopped before any of these.
+FORMAT_26 = ("notices", "0017_links_to_removed_pages")
 REPAIRS = (
-    Repair("originals of pictures", erase_originals, before=("records", "0018_no_camera_tags")),
-    Repair("cached searches", clear_cache, before=("records", "0018_no_camera_tags")),
-    Repair("seals of assessments", add_missing_seals, before=("duties", "0012_programme_revisions")),
-    Repair("doubted points", reverse_doubted_points, before=("records", "0014_doubted_duties")),
-    Repair("unshown records", mark_unshown_records, before=("records", "0019_unshown_kinds")),
-    Repair("people of applications", link_stored_applicants, before=("registers", "0016_people_of_entries")),
-    Repair("repeated demands", merge_demands, before=("assignments", "0003_repeated_demands")),
+    Repair("originals of pictures", erase_originals, before=FORMAT_26),
+    Repair("cached searches", clear_cache, before=FORMAT_26),
+    Repair("seals of assessments", add_missing_seals, before=FORMAT_26),
+    Repair("doubted points", reverse_doubted_points, before=FORMAT_26),
+    Repair("unshown records", mark_unshown_records, before=FORMAT_26),
+    Repair("people of applications", link_stored_applicants, before=FORMAT_26),
+    Repair("repeated demands", merge_demands, before=FORMAT_26),
 )
