@@ -113,7 +113,10 @@ def _describe_workbook(content: bytes, address: str) -> Answer:
     book = CalamineWorkbook.from_filelike(BytesIO(content))
     answer: Answer = {"sheets": book.sheet_names}
     for name in book.sheet_names:
-        rows = [list(map(str, row)) for row in book.get_sheet_by_name(name).to_python(skip_empty_area=False)]
+        rows = [
+            list(map(str, row))
+            for row in book.get_sheet_by_name(name, load_merged_cells=False).to_python(skip_empty_area=False)
+        ]
         # A title or a note fills one cell. Only the yearly return has several rows of headings.
         wide = [number for number, row in enumerate(rows[:5], 1) if sum(map(bool, row)) > 1]
         for number in wide[: 3 if "return.xlsx" in address else 1]:
