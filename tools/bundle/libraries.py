@@ -27,6 +27,7 @@ LONGEST_LICENCE_NAME = 100  # Some packages put the whole text into the field fo
 ISOLATED_WHEELS = ("pyarrow",)
 SYSTEM_LIBRARIES = ("libstdc++.so.6", "libgcc_s.so.1")
 PYTHON_2_MODULES = ("olefile/olefile2.py",)  # They are never imported, and cannot be compiled.
+UNUSED_FILES = "pyarrow/*flight*"  # Arrow's network protocol, which would add 31 MB.
 
 
 def install_libraries(runtime: Path) -> list[Component]:
@@ -46,6 +47,8 @@ def install_libraries(runtime: Path) -> list[Component]:
     shutil.rmtree(runtime / INSTALLER)
     for module in PYTHON_2_MODULES:
         (target / module).unlink()
+    for file in target.glob(UNUSED_FILES):
+        file.unlink()
     for wheel in ISOLATED_WHEELS:
         for name in SYSTEM_LIBRARIES:
             (target / wheel / name).symlink_to(os.path.relpath(runtime / "lib" / name, target / wheel))
