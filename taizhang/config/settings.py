@@ -83,6 +83,7 @@ MIDDLEWARE = [
     "taizhang.web.access.middleware.require_admin_network",
     "taizhang.web.access.middleware.require_secure_account",
     "taizhang.web.ui.doubts.DoubtMiddleware",
+    "taizhang.web.history.unseen.describe_unseen_changes",
 ]
 
 # Data. TAIZHANG_ROLE is "owner" for migrating and "app" for serving. The app role may not rewrite a ledger.

@@ -23,6 +23,7 @@ from taizhang.core.deferred import collect_deferred, set_deferred_aside
 from taizhang.core.models import AuditEntry
 from taizhang.core.planner import discard_outdated_plans
 from taizhang.core.tracking import Changes, track_changes
+from taizhang.core.unseen import HARMLESS_VERBS, Unseen, build_probe, describing_unseen
 from taizhang.core.verification import witness
 from taizhang.core.verification.audit_trail import Probe, hash_entry, lock_chain, lock_chain_and_probe, read_chain_head
 from taizhang.core.verification.digests import write_digests
@@ -49,7 +50,9 @@ _INSERT_SUBJECTS = "INSERT INTO audit_auditsubject (entry_id, subject_id) SELECT
 class Note:
     """The data for one audit entry, which is written when the action finishes.
 
-    `subjects` holds the IDs of further rows in whose history the entry appears.
+    `subjects` holds the IDs of further rows in whose history the entry appears. `rests_on` holds those that
+    nobody else may have changed since the actor saw them: by default the subject, or without one `subjects`. Where
+    colleagues each add their own part to one subject, it is empty, and a comment says so.
     """
 
     verb: str
@@ -60,6 +63,13 @@ class Note:
     label: str = ""
     details: dict[str, Any] = field(default_factory=dict)
     subjects: Sequence[UUID] = ()
+    rests_on: Sequence[UUID] | None = None
+
+    def list_bases(self) -> Sequence[UUID]:
+        """List the IDs of the rows that the actor must have seen as they are now."""
+        if self.rests_on is not None:
+            return self.rests_on
+        return [self.subject.pk] if self.subject is not None and isinstance(self.subject.pk, UUID) else self.subjects
 
     def find_organization_id(self) -> UUID | None:
         """Return the organisation ID for the audit entry: the one given, or else that of the subject."""
@@ -110,12 +120,13 @@ def run_action(function: Callable[P, R], /, *args: P.args, **values: P.kwargs) -
     notes: list[Note] = []
     token = _pending.set(notes)
     try:
-        with collect_waiting(), transaction.atomic():
+        with describing_unseen(), collect_waiting(), transaction.atomic():
             with collect_deferred():
                 with track_changes() as changes:
                     result = function(*args, **values)
+                own_notes = list(notes)  # The actor need not have seen what merely follows from the action.
                 action_finishing.send(sender=None, changes=changes, notes=notes)
-            _finish(notes, changes)
+            _finish(notes, changes, own_notes)
         return result
     finally:
         _pending.reset(token)
@@ -190,26 +201,36 @@ def lock_audit_trail() -> int:
     return lock_chain()[0]
 
 
-def _finish(notes: list[Note], changes: Changes) -> None:
+def _finish(notes: list[Note], changes: Changes, own_notes: list[Note]) -> None:
     """Write an action's audit entries and row hashes, and append to the witness file after the commit."""
     written_rows = sum(len(table.before) for table in changes.values())
     if not notes and not written_rows:
         return
     discard_outdated_plans(written_rows)  # This must come first, because locking the chain checks the foreign keys.
-    head = _write(notes, _lock_and_run_hooks(notes, changes))
+    head = _write(notes, _lock_and_run_hooks(notes, changes, _build_unseen(own_notes)))
     digests = write_digests(changes, head)
     at = notes[-1].by.at if notes else timezone.now()
     transaction.on_commit(partial(witness.add_line, at, head, digests[-1] if digests else None))
     action_committing.send(sender=None)
 
 
-def _lock_and_run_hooks(notes: list[Note], changes: Changes) -> tuple[int, str]:
+def _build_unseen(notes: list[Note]) -> Unseen | None:
+    """Build the refusal that applies if the rows on which `notes` rest have changed; None if there are no such rows."""
+    bound = [note_ for note_ in notes if note_.by.seen is not None and note_.verb not in HARMLESS_VERBS]
+    keys = {key for note_ in bound for key in note_.list_bases()}
+    return Unseen(keys, bound[0].by) if keys else None
+
+
+def _lock_and_run_hooks(notes: list[Note], changes: Changes, unseen: Unseen | None) -> tuple[int, str]:
     """Lock the audit chain, and run the registered `Follower` hooks that apply to the finishing action.
 
-    Return the number and hash of the last audit entry.
+    Raise `unseen` if it applies. Otherwise return the number and hash of the last audit entry.
     """
     probes = {follower: probe for follower in _followers if notes and (probe := follower.probe(notes, changes))}
-    head, answers = lock_chain_and_probe(list(probes.values()))
+    guards = [build_probe(unseen.keys, unseen.by)] if unseen else []
+    head, answers = lock_chain_and_probe([*probes.values(), *guards])
+    if unseen and answers[-1]:
+        raise unseen
     for follower in compress(probes, answers):
         with track_changes(changes):
             # The hook's notes come first, because an entry that is undone later must be the last of its action.

@@ -27,6 +27,7 @@ class Actor:
     person_id: UUID | None = None
     channel: Channel = Channel.WEB
     key: str = ""  # The name of the API key, if an API client acts for the person.
+    seen: int | None = None  # The number of the last audit entry when the person looked. See `unseen.py`.
 
     @property
     def on(self) -> date:

@@ -6,7 +6,9 @@ from zipfile import ZipFile
 
 from django.http import HttpResponseBase
 
-TOKENS = re.compile(r'(name="(?:csrfmiddlewaretoken|opened|[\w-]*shown)" value=|nonce=|"X-CSRFToken": ?)"[^"]+"')
+TOKENS = re.compile(
+    r'(name="(?:csrfmiddlewaretoken|seen_until|opened|[\w-]*shown)" value=|nonce=|"X-CSRFToken": ?)"[^"]+"'
+)
 BADGE = re.compile(r'<span class="tz-bell-count".*?</span>')  # It is filled only while its count is cached.
 PARTS = re.compile(r"word/(document|header\d*|footer\d*)\.xml|xl/(sharedStrings|worksheets/sheet\d+)\.xml")
 

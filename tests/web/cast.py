@@ -1,9 +1,12 @@
 """A small fixed tree and a cast of people for tests of pages."""
 
+from collections import defaultdict
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
 
+from django.http import HttpResponse
 from django.test import Client
+from lxml import html
 
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.rights import ADMINISTRATORS
@@ -87,3 +90,12 @@ def browser_of(account: Account) -> Client:
     client = signed.browser_of(account)
     client.account = account
     return client
+
+
+def read_form(page: HttpResponse, action: str) -> dict[str, list[str]]:
+    """Read what a page's form for the address `action` would send, for a user who leaves the page open."""
+    [form, *_others] = html.fromstring(page.text).xpath("//form[starts-with(@action, $action)]", action=action)
+    values = defaultdict(list)
+    for name, value in form.form_values():
+        values[name].append(value)
+    return dict(values)

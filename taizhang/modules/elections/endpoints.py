@@ -176,13 +176,13 @@ def submission(request: PageRequest, key: UUID, body: Sent) -> ElectionWhole | C
     return _change(request, key, body, confirmation.submit_election)
 
 
-@post("elections/{uuid:key}/confirmation", "election_confirmation", REVIEW, ElectionWhole)
+@post("elections/{uuid:key}/confirmation", "election_confirmation", REVIEW, ElectionWhole, decides=True)
 def confirming(request: PageRequest, key: UUID, body: Sent) -> ElectionWhole | Created:
     """Confirm the result; the elected members take over the posts today."""
     return _change(request, key, body, confirmation.confirm_election)
 
 
-@post("elections/{uuid:key}/return", "election_return", REVIEW, ElectionWhole)
+@post("elections/{uuid:key}/return", "election_return", REVIEW, ElectionWhole, decides=True)
 def returning(request: PageRequest, key: UUID, body: Because) -> ElectionWhole | Created:
     """Send a submitted election result back to its organisation, with a reason."""
     return _change(request, key, body, confirmation.return_election, because=body.because)

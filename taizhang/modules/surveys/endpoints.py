@@ -94,7 +94,7 @@ def creation(request: PageRequest, body: SurveySent) -> SurveyDetail | Created:
     return _read(request, body.id) if is_repeated else Created(_read(request, body.id))
 
 
-@post("surveys/{uuid:key}/opening", "survey_opening", HOLD, SurveyDetail)
+@post("surveys/{uuid:key}/opening", "survey_opening", HOLD, SurveyDetail, decides=True)
 def opening(request: PageRequest, key: UUID, body: Sent) -> SurveyDetail:
     """Open a survey for answers. Its page has the link and the poster."""
     survey = find_survey(request, key)

@@ -16,6 +16,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.networks import check_network
 from taizhang.web.api.endpoint import MEGABYTE, Endpoint, check_parameters
 from taizhang.web.api.problems import MEDIA, ApiError, api_error
+from taizhang.web.api.responses import read_tag_version
 from taizhang.web.ui import clock
 from taizhang.web.ui.http import count_recent
 from taizhang.web.ui.pages import PageRequest, prepare_request, signed_in_account
@@ -51,7 +52,9 @@ def authorize(request: HttpRequest, endpoint: Endpoint) -> PageRequest:
         )
     check_parameters(request, endpoint)  # This must come before `prepare_request` drops invisible characters.
     ready = prepare_request(request, endpoint.gate)
-    ready.by = Actor(account.person.name, ready.by.at, account.person_id, Channel.API, _key_name(account))
+    ready.decides = endpoint.decides
+    seen = read_tag_version(request) if endpoint.decides else None
+    ready.by = Actor(account.person.name, ready.by.at, account.person_id, Channel.API, _key_name(account), seen)
     return ready
 
 

@@ -55,7 +55,9 @@ class Endpoint:
     """The declaration of one HTTP method at one path of the API, used as a decorator of its view.
 
     `answers` is the response schema. `asks` is a `Filter` class whose fields become query parameters. `more` maps
-    further query parameters to their JSON schemas. If `matched` is set, the request must send an If-Match header.
+    further query parameters to their JSON schemas. If `matched` is set, the request must send an If-Match header, which
+    the view compares with its item. With `decides`, it needs that header too, and its action is refused if somebody
+    else has changed the action's subject since.
     """
 
     method: str
@@ -68,6 +70,7 @@ class Endpoint:
     more: dict[str, dict[str, Any]] = field(default_factory=dict)
     required: tuple[str, ...] = ()  # The names of the required query parameters.
     matched: bool = False
+    decides: bool = False
     media: str = "application/json"  # The media type of the request's body.
     largest: int = MEGABYTE  # The largest body, in bytes.
     view: View | None = None
@@ -100,7 +103,7 @@ class Endpoint:
             return json_response(request, answer, waits=any(reports.values()))
 
         attributes = {name: getattr(self, name) for name in self.__dataclass_fields__}
-        ENDPOINTS.append(Endpoint(**{**attributes, "view": view, "run": run}))
+        ENDPOINTS.append(Endpoint(**{**attributes, "matched": self.matched or self.decides, "view": view, "run": run}))
         PAGES[f"{view.__module__}.{view.__qualname__}"] = self.gate
         if self.permission is not None:
             PERMISSIONS[self.permission] = None

@@ -22,7 +22,7 @@ from taizhang.domain.access.actions.keys import (
     save_idempotency_keys,
 )
 from taizhang.domain.access.instruction_hashes import hash_instruction
-from taizhang.web.api.responses import Created, Items, require_match
+from taizhang.web.api.responses import Created, Items, require_match, require_version
 from taizhang.web.api.schemas import Day, Sent
 from taizhang.web.orgs.views.posts import get_row_of_organization
 from taizhang.web.ui.pages import PageRequest
@@ -46,6 +46,8 @@ def run_once(request: PageRequest, body: Sent) -> Iterator[bool]:
             if not find_idempotency_keys(waiting_digests, request.account).get(body.id):
                 raise other_content_error()
             report_waiting(body.id)
+        if request.decides and body.id not in is_same_by_id:
+            require_version(request)
         yield body.id in is_same_by_id
         if body.id not in is_same_by_id:
             save_idempotency_keys(waiting_digests if any(reports.values()) else digests, request.account, request.by.at)

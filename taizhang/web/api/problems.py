@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.core.unseen import UNSEEN
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.errors import (
     FAILURE_SENTENCES,
@@ -133,8 +134,15 @@ def api_error(status: int, code: str, rule: str, remedy: str = "", **values: Any
     return ApiError(status, Refused(rule, remedy, code=code, **values))
 
 
+def stale_error() -> ApiError:
+    """Build the error for a change whose item is no longer as its caller has read it."""
+    return api_error(412, "api.stale", N_("It has changed since it was read."), N_("Read it again, then decide."))
+
+
 def refusal_problem(refusal: Refused) -> HttpResponse:
     """Build the problem response for a business rule's refusal, with a status that depends on its code."""
+    if refusal.code == UNSEEN:
+        return error_problem(stale_error())
     if refusal.code == SEALED:
         return problem_response(FORBIDDEN, refusal)
     return problem_response(CONFLICT if refusal.code in CONFLICTS else refusal_status(refusal), refusal)

@@ -19,10 +19,11 @@ from pydantic import BaseModel, Field
 from taizhang.core.doubts import Doubt
 from taizhang.domain.duties.late_changes import LateChange
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.api.problems import api_error
+from taizhang.web.api.problems import api_error, stale_error
 from taizhang.web.ui.lists.paging import slice_rows
 from taizhang.web.ui.locked_periods import get_lock_note
-from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.pages import PageRequest, signed_in_account
+from taizhang.web.ui.seen import get_present_version
 from taizhang.web.ui.templating import change_query
 
 T = TypeVar("T")
@@ -30,8 +31,10 @@ T = TypeVar("T")
 USUAL = 50
 MOST = 200
 ROOT = "/api/v1/"
-# A compressing proxy turns our ETag into W/"…" (nginx) or "…-gzip" (Apache), although the content is the same.
-_PROXIED = re.compile(r'(?:W/)?"([0-9a-f]+)(?:[-;]+(?:gzip|br|deflate|zstd))?"')
+ANY_TAG = "*"
+# An ETag is the hash of the content, and the version of all data that its reader has seen. A compressing proxy turns it
+# into W/"…" (nginx) or "…-gzip" (Apache), although the content is the same.
+_TAG = re.compile(r'(?:W/)?"(?P<hash>[0-9a-f]+)(?:\.(?P<seen>[0-9]{1,18}))?(?:[-;]+(?:gzip|br|deflate|zstd))?"')
 Result = Literal["accepted", "duplicate", "refused"]
 RESULTS: tuple[Result, ...] = ("accepted", "duplicate", "refused")
 ACCEPTED, DUPLICATE, REFUSED = RESULTS
@@ -70,17 +73,20 @@ def json_response(request: HttpRequest, answer: BaseModel | Created, *, waits: b
     status, model = (201, answer.answer) if isinstance(answer, Created) else (200, answer)
     assert isinstance(model, BaseModel)  # noqa: S101  # for the type checker
     content = model.model_dump_json().encode()
-    tag = _tag(content)
+    content_hash = _hash(content)
     doubts = [*getattr(request, "doubts", ()), *([_build_waiting_warning()] if waits else [])]
     if remarks := _describe_doubts(doubts):  # Warnings concern only this request, and so are not part of the ETag.
         fields = {**model.model_dump(mode="json"), **remarks}
         content = json.dumps(fields, ensure_ascii=False, separators=(",", ":")).encode()
-    if request.method in ("GET", "HEAD") and _known(request, "If-None-Match", tag):
+    if request.method in ("GET", "HEAD") and _known(request, "If-None-Match", content_hash):
         response = HttpResponse(status=304)
         del response.headers["Content-Type"]
     else:
         response = HttpResponse(content, status=status, content_type="application/json")
-    response.headers["ETag"] = tag
+    account = signed_in_account(request)
+    response.headers["ETag"] = (
+        f'"{content_hash}.{get_present_version(account) or 0}"' if account else f'"{content_hash}"'
+    )
     if get_lock_note(request):
         response.headers["Corrected-After-Lock"] = "true"
     if isinstance(model, Page):
@@ -92,23 +98,24 @@ def json_response(request: HttpRequest, answer: BaseModel | Created, *, waits: b
 
 def require_match(request: HttpRequest, model: BaseModel) -> None:
     """Refuse a change whose If-Match header is missing (428) or differs from the ETag of `model` (412)."""
-    if "If-Match" not in request.headers:
-        raise api_error(
-            428,
-            "api.if-match",
-            N_(
-                "A change must state which version it is based on, so that it does not overwrite content you "
-                "have not seen."
-            ),
-            N_("Read it first, then send its ETag as If-Match."),
-        )
-    if not _known(request, "If-Match", _tag(model.model_dump_json().encode())):
-        raise api_error(
-            412,
-            "api.stale",
-            N_("It has changed since it was read."),
-            N_("Read it again, then decide."),
-        )
+    _require_header(request)
+    if not _known(request, "If-Match", _hash(model.model_dump_json().encode())):
+        raise stale_error()
+
+
+def read_tag_version(request: HttpRequest) -> int | None:
+    """Return the version of the data that the If-Match header names, or None if it names none."""
+    return max((int(tag["seen"]) for tag in _read_tags(request, "If-Match") if tag["seen"]), default=None)
+
+
+def require_version(request: PageRequest) -> None:
+    """Refuse a decision whose If-Match header is missing (428), or is not one of our ETags (412).
+
+    The action itself is refused if its subject has changed since that version.
+    """
+    _require_header(request)
+    if request.by.seen is None and request.headers["If-Match"].strip() != ANY_TAG:
+        raise stale_error()
 
 
 def paginate(
@@ -158,16 +165,31 @@ def _describe_doubts(doubts: Sequence[Doubt]) -> dict[str, list[str]]:
     return {name: values for name, values in fields.items() if values}
 
 
-def _tag(content: bytes) -> str:
-    return f'"{hashlib.sha256(content).hexdigest()[:32]}"'
+def _require_header(request: HttpRequest) -> None:
+    if "If-Match" not in request.headers:
+        raise api_error(
+            428,
+            "api.if-match",
+            N_(
+                "A change must state which version it is based on, so that it does not overwrite content you "
+                "have not seen."
+            ),
+            N_("Read it first, then send its ETag as If-Match."),
+        )
 
 
-def _known(request: HttpRequest, header: str, tag: str) -> bool:
-    value = request.headers.get(header, "")
-    if not value:
-        return False
-    tags = [_PROXIED.sub(r'"\1"', item) for item in parse_etags(value)]
-    return tag in tags or "*" in tags
+def _hash(content: bytes) -> str:
+    return hashlib.sha256(content).hexdigest()[:32]
+
+
+def _read_tags(request: HttpRequest, header: str) -> list[re.Match[str]]:
+    return [tag for text in parse_etags(request.headers.get(header, "")) if (tag := _TAG.fullmatch(text))]
+
+
+def _known(request: HttpRequest, header: str, content_hash: str) -> bool:
+    """Check whether a header names the content with this hash, whatever else has changed since."""
+    is_any = request.headers.get(header, "").strip() == ANY_TAG
+    return is_any or any(tag["hash"] == content_hash for tag in _read_tags(request, header))
 
 
 def _link(request: PageRequest, **changes: str) -> str:

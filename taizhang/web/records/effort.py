@@ -12,7 +12,7 @@ from taizhang.web.ui.editing import BASELINE
 from taizhang.web.ui.form_opening import read_opening, sign_opening
 
 # The inputs that the user does not type.
-CARRIED = {"csrfmiddlewaretoken", "id", "organization", "roll_key", "opened", "seen", "correction"}
+CARRIED = {"csrfmiddlewaretoken", "seen_until", "id", "organization", "roll_key", "opened", "seen", "correction"}
 
 
 def effort_marker(sheet: FormPage) -> str:

@@ -17,7 +17,7 @@ from taizhang.domain.records.imports.reviewing import Doubts, group_by_doubts
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.kernel.errors import Refused
 from taizhang.web.records.summaries import summarize_records
-from taizhang.web.reviews.lists import QueueFilter, find_waiting
+from taizhang.web.reviews.lists import QueueFilter, find_waiting, leave_out_changed_records
 from taizhang.web.ui.batch_numbers import batch_number
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.http import refusal_sentence, return_refusal, see_other, show_message
@@ -85,7 +85,7 @@ def _build_group(request: PageRequest, doubts: Doubts, keys: list[UUID]) -> Doub
 
 def _approve_group(request: PageRequest, queue: QueueFilter, groups: dict[Doubts, list[UUID]]) -> HttpResponse:
     doubts = tuple(sorted(request.POST.getlist("doubt")))
-    keys = groups.get(doubts, [])[:MOST_AT_ONCE]
+    keys = leave_out_changed_records(request, groups.get(doubts, [])[:MOST_AT_ONCE])
     answer = DoubtAnswer(request.POST.get("answer", ""))
     try:
         result = approve_imported(submission_ids=keys, answer=answer, by=request.by)

@@ -1,6 +1,6 @@
 """The review queue: the queries, filter and table for records that await an office's review."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cache, partial
@@ -31,6 +31,7 @@ from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, se
 from taizhang.web.ui.lists.tables import ASKED, Column, Table
 from taizhang.web.ui.lists.views import Listing
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, within
+from taizhang.web.ui.seen import leave_out_unseen
 
 REVIEW = Permission.RECORDS_REVIEW
 RELATED = ("submission", "organization")
@@ -209,3 +210,19 @@ def _still_above(request: PageRequest) -> Exists:
     office = places.filter(organization_id=OuterRef(OuterRef("submission__reviewer_id"))).values("path")[:1]
     under = Func(F("path"), Subquery(office), function="starts_with", output_field=BooleanField())
     return Exists(places.filter(organization_id=OuterRef("organization_id")).annotate(under=under).filter(under=True))
+
+
+def leave_out_changed_records(request: PageRequest, submission_ids: Collection[UUID]) -> list[UUID]:
+    """Return the submissions of a batch without the waiting records that others have changed or added meanwhile."""
+    if request.by.seen is None:
+        return list(submission_ids)
+    records = Activity.objects.waiting().filter(submission_id__in=submission_ids)
+    submissions = dict(records.values_list("pk", "submission_id"))
+
+    def list_names(keys: set[UUID]) -> Iterator[str]:
+        changed: Any = records.filter(pk__in=keys).placed(request.today).order_by("held_on", "id")
+        return (f"{record.org_name} · {record.title}" for record in changed)
+
+    left_out = submissions.keys() - set(leave_out_unseen(request, submissions, list_names))
+    skipped = {submissions[key] for key in left_out}
+    return [key for key in submission_ids if key not in skipped]

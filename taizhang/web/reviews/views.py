@@ -35,6 +35,7 @@ from taizhang.web.reviews.lists import (
     find_following,
     find_reviewable_records,
     find_waiting,
+    leave_out_changed_records,
 )
 from taizhang.web.reviews.record_decisions import ALL_KINDS, describe_record, find_record
 from taizhang.web.ui.batch_numbers import batch_moment, batch_number
@@ -171,7 +172,7 @@ def reversal(request: PageRequest, number: int) -> HttpResponse:
 
 
 def _approve(request: PageRequest, keys: list[UUID]) -> HttpResponse:
-    result = approve_selected(submission_ids=keys, by=request.by)
+    result = approve_selected(submission_ids=leave_out_changed_records(request, keys), by=request.by)
     message = ngettext(
         "%(n)s record approved, %(met)s duties met.", "%(n)s records approved, %(met)s duties met.", result.count
     ) % {"n": result.count, "met": result.met}

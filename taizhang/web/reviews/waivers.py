@@ -20,6 +20,7 @@ from taizhang.domain.duties.waiver_requests import find_open_requests, find_refu
 from taizhang.web.decision_kinds import Decider, build_kind_url, find_full_names
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision
 from taizhang.web.duties.labels import duty_name
+from taizhang.web.duties.views.waivers import leave_out_changed_duties
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
@@ -32,7 +33,7 @@ MOST_NAMED = 3  # The most organisations that a heading names.
 @page(Permission.DUTIES_ISSUE, methods=("POST",))
 def waiver_decision(request: PageRequest) -> HttpResponse:
     """Confirm or refuse the ticked waivers of duties. The others stay pending."""
-    keys = list(read_identifiers(request.POST.getlist("id")))
+    keys = leave_out_changed_duties(request, list(read_identifiers(request.POST.getlist("id"))))
     because = request.POST.get("because", "")
     if request.POST.get("verdict") == CONFIRM:
         count = confirm_waivers(duty_ids=keys, because=because, by=request.by)

@@ -240,6 +240,7 @@ def edits(view: EditingView[P]) -> EditingView[P]:
     def respond(request: PageRequest, /, *args: P.args, **values: P.kwargs) -> HttpResponse:
         if request.method != "POST":
             return view(request, *args, **values)
+        request.by = replace(request.by, seen=None)  # The merge deals with what others have changed.
         received: list[Edit] = []
         token = _received.set(received)
         try:

@@ -8,6 +8,7 @@ from django.http.multipartparser import MultiPartParserError
 from django.middleware.csrf import get_token
 
 from taizhang.web.ui.http import SECRET, list_typed_texts
+from taizhang.web.ui.seen import SEEN_FIELD
 
 CSRF_FIELD = "csrfmiddlewaretoken"
 REFERRER_FIELD = "original_referrer"
@@ -31,7 +32,7 @@ class KeptForm:
     def has_input(self) -> bool:
         """Whether the form was submitted from a page, and has any field or file besides its CSRF token and referrer."""
         names = {name for name, _value in self.fields}
-        return CSRF_FIELD in names and bool(self.file_names or names - {CSRF_FIELD, REFERRER_FIELD})
+        return CSRF_FIELD in names and bool(self.file_names or names - {CSRF_FIELD, REFERRER_FIELD, SEEN_FIELD})
 
 
 def keep_form(request: HttpRequest, *, renews_token: bool = False) -> KeptForm | None:

@@ -61,6 +61,7 @@ from taizhang.web.ui.page_request import PageRequest as PageRequest  # Re-export
 from taizhang.web.ui.page_views import get_view_query
 from taizhang.web.ui.periods import choose_tree_day, read_period_end
 from taizhang.web.ui.repeated_forms import View, handle_once
+from taizhang.web.ui.seen import build_seen_input, read_seen
 from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
 from taizhang.web.ui.typed_names import find_meant_organization
 
@@ -104,7 +105,7 @@ def prepare_request(request: HttpRequest, gate: Gate) -> PageRequest:
     account = signed_in_account(request)
     if account is not None:
         ready.account = account
-        ready.by = Actor(account.person.name, moment, account.person_id, Channel.WEB)
+        ready.by = Actor(account.person.name, moment, account.person_id, Channel.WEB, seen=read_seen(request))
     ready.on = read_day(request.GET.get("on", ""), ready.today) if request.method in READING_METHODS else ready.today
     # Only a page that merely views data may show the tree of an earlier period.
     is_reading = request.method in READING_METHODS and gate.permission is not None and _is_read_only(gate.permission)
@@ -485,6 +486,7 @@ def frame_context(request: HttpRequest) -> dict[str, Any]:
     context["help_url"] = _help(request.path + get_view_query(request))
     if account is None:
         return context
+    context["csrf_input"] += build_seen_input(request, account)
     return (
         context
         | {

@@ -63,6 +63,10 @@ class User:
         response = self.client.post(f"/api/v1/{path}", text, "application/json", headers=headers)
         return _require_accepted(response, path).json()
 
+    def decide(self, path: str, **body: Any) -> Any:
+        """Post a decision on the data as it is now."""
+        return self.send(path, _require_accepted(self.client.get("/api/v1/me"), "me")["ETag"], **body)
+
     def change(self, item: str, change: str, **body: Any) -> Any:
         """Read an item of the API, and post a change of that version."""
         version = _require_accepted(self.client.get(f"/api/v1/{item}"), item)["ETag"]

@@ -46,7 +46,7 @@ def _build_further_cases(there: Everything) -> dict[str, tuple[object, dict[str,
     decided = entry(register("error-tolerance"), street, cadre="周启明", **answers)
     *_earlier, decision = (step_taken(decided, code) for code in ("applied", "evidence", "panel", "decided"))
     for step in (start, decision):
-        Program(there.keys["district_officer"]).post(f"registers/steps/{step.pk}/confirmation", {"id": new()})
+        Program(there.keys["district_officer"]).decide(f"registers/steps/{step.pk}/confirmation", {"id": new()})
     essential = Duty.objects.get(organization__code="HJ1", institution="L01")
     return {
         "duty_waiver:essential": (essential.pk, {"because": BECAUSE}),

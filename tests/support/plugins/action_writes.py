@@ -15,7 +15,7 @@ import pytest
 from django.apps import apps
 from django.db import connection
 
-from tests.everywhere.invariants import audit_rules, lock_rules
+from tests.everywhere.invariants import audit_rules, lock_rules, seen_rules
 from tests.everywhere.invariants.audit_rules import Call
 from tests.everywhere.invariants.lock_rules import FOLLOWERS, Write
 
@@ -110,7 +110,7 @@ def watched_actions() -> Iterator[None]:
             first = len(call.pending_notes)
             result = function(*args, **values)
             call.keep_own_notes(call.pending_notes[first:], caller)
-            if fault := audit_rules.describe_fault(call):
+            if fault := audit_rules.describe_fault(call) or seen_rules.describe_fault(call):
                 audit_faults.add(fault)
             return result
 

@@ -44,6 +44,10 @@ class Program:
         raw = body if isinstance(body, bytes) else json.dumps(body, ensure_ascii=False, default=str).encode()
         return self.client.generic(method, _address(where), raw, media, headers={**self.headers, **_named(headers)})
 
+    def decide(self, where: str, body: Any) -> Any:
+        """Post a decision on the data as it is now."""
+        return self.post(where, body, if_match=self.get("me").headers["ETag"])
+
     def change(self, where: str, reads: str, **body: Any) -> Any:
         """Read what is to be changed, and change it in the version that was read."""
         tag = self.get(reads).headers["ETag"]

@@ -32,7 +32,8 @@ def test_a_gathering_is_handed_in_once_however_often_it_is_sent(program, cast):
     first = recorder.post("activities", body)
     second = recorder.post("activities", body)
     assert (first.status_code, second.status_code) == (201, 200)
-    assert first.json() == second.json() and first.headers["ETag"] == second.headers["ETag"]
+    assert first.json() == second.json()
+    assert recorder.get(first.json()["href"], if_none_match=first.headers["ETag"]).status_code == 304
     assert first.json()["id"] == body["id"] and first.json()["state"] == "submitted"
     assert Activity.objects.filter(pk=body["id"]).count() == 1
     entry = AuditEntry.objects.get(verb="records.submit", subject_id=body["id"])

@@ -38,8 +38,8 @@ def test_a_quarter_is_judged_once_disputed_and_listed_again_after_the_withdrawal
     street = program("street_officer")
     body = {"id": new(), "period": "2018-Q1", "verdict": "overturned", "because": "没有记录本"}
     address = f"organizations/{cast.first.code}/second-looks"
-    assert [district.post(address, body).status_code for _time in range(2)] == [201, 200]
-    assert problem(district.post(address, {**body, "id": new()}))[1] == "second-looks.not-waiting"
+    assert [district.decide(address, body).status_code for _time in range(2)] == [201, 200]
+    assert problem(district.decide(address, {**body, "id": new()}))[1] == "second-looks.not-waiting"
 
     objection = street.post(f"second-looks/{body['id']}/objections", {"id": new(), "because": "已找到"}).json()
     district.post(

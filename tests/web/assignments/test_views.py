@@ -22,6 +22,7 @@ from tests.support.factories.assignments import assignment, demand, duty_of
 from tests.support.factories.orgs import DAY, FOUNDED, SEED
 from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.api.programs import program_of
+from tests.web.cast import read_form
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 SENT = {"text": "推荐1个典型案例", "due_on": "2018-06-08", "organizations": ["HJ1", "HJ2"]}
@@ -61,7 +62,13 @@ def test_from_the_form_to_the_archive_of_the_answers(town, django_assert_max_num
     assert ZipFile(BytesIO(other.get(f"{address}files/").getvalue())).namelist() == []
     assert "汇金一支部" not in other.get(address).text
 
-    office.post(f"/duties/{duty.pk}/answer/return/", {"because": "超过一千字"})
+    returning = f"/duties/{duty.pk}/answer/return/"
+    left_open = read_form(office.get(f"/duties/{duty.pk}/"), returning)
+    branch.post(f"/duties/{duty.pk}/answer/withdrawal/")
+    branch.post(f"/duties/{duty.pk}/answer/", {"upload": upload("案例.txt", "楼院服务队，已缩写")})
+    assert "作了修改" in office.post(returning, left_open | {"because": "超过一千字"}, follow=True).text
+    assert "超过一千字" not in branch.get("/inbox/").text
+    office.post(returning, read_form(office.get(f"/duties/{duty.pk}/"), returning) | {"because": "超过一千字"})
     assert "超过一千字" in branch.get("/inbox/").text
     assert ZipFile(BytesIO(office.get(f"{address}files/").getvalue())).namelist() == []
     assert "交办事项（估算）" in branch.get("/filling/burden/HJ1/").text

@@ -203,7 +203,7 @@ def test_a_program_of_the_branch_still_posts_every_step_with_only_its_day(town):
         taken = standing(case, step.code)
         assert taken.confirmed is (program is office or not step.review)
         if step.review:
-            assert office.post(f"registers/steps/{taken.pk}/confirmation", {"id": new()}).status_code == 200
+            assert office.decide(f"registers/steps/{taken.pk}/confirmation", {"id": new()}).status_code == 200
     assert Person.objects.get(name=NAME).confirmed_on == DAY
     assert standing(case, "vetted").note == PLACE
     paper = browser_of(town.secretary).get(at("document", case.pk), {"download": "paper-record"})
@@ -242,7 +242,7 @@ def test_only_an_office_approves_at_once_and_it_corrects_its_mistake_alone(town,
     proposal = undo_step(step=standing(case, "approved"), because="填错", by=acting(colleague))
     assert Membership.objects.filter(person__name=NAME).exists()
     office = program_of(town.reloaded("street_officer"))
-    assert office.post(f"registers/steps/{proposal.pk}/confirmation", {"id": new()}).status_code == 200
+    assert office.decide(f"registers/steps/{proposal.pk}/confirmation", {"id": new()}).status_code == 200
     assert not Membership.objects.filter(person__name=NAME).exists()
 
 

@@ -35,8 +35,9 @@ from tests.domain.registers.offices import acting, standing
 from tests.support.factories import access, dues, orgs
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
-from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, problem, program_of
+from tests.web.cast import read_form
 from tests.web.registers.every_job_helpers import ROWS, User
 from tests.web.registers.helpers import EARLIER
 from tests.web.registers.lookup_helpers import request_of, select
@@ -98,6 +99,20 @@ def test_a_transfer_inside_takes_one_form_and_one_click(town, transfers):
     assert (find_branches(member, date(2018, 5, 30)), find_branches(member)) == ([town.first], [town.second])
     assert (list_notices(town.secretary), list_notices(town.other_secretary)) == (["entry-recorded"], [])
     assert Entry.objects.get() == letter
+
+
+def test_a_receiving_secretary_does_not_accept_another_member_than_the_page_showed(town, transfers):
+    letter = issue(transfers, town, branch=town.second.code)
+    receiver = browser_of(town.other_secretary)
+    page = f"/registers/entries/{letter.pk}/"
+    address = reverse("procedures:receiving", args=[standing(letter, "letter").pk])
+    form = read_form(receiver.get(page), address)
+    other = town.secretary.person
+    change_entry(entry=letter, values={"member": str(other.pk)}, because="选错了人", by=actor(town.secretary))
+    refused = receiver.post(address, form, headers={"Referer": page}, follow=True)
+    assert f"{other.name}在您打开后作了修改" in refused.text and find_branches(other) == [town.first]
+    receiver.post(address, read_form(refused, address))
+    assert find_branches(other) == [town.second]
 
 
 def test_between_two_committees_the_receiving_one_confirms_unless_the_district_leaves_it_to_the_branch(town, transfers):
@@ -193,7 +208,15 @@ def test_a_program_records_the_letter_and_the_receipt_and_another_confirms(town,
         sender.post(f"registers/entries/{key}/steps", {"id": new(), "step": step, "on": str(DAY)})
     assert find_branches(town.member.person) == [town.first]
     receipt = standing(Entry.objects.get(), "received")
-    answer = program_of(town.street_officer).post(f"registers/steps/{receipt.pk}/confirmation", {"id": new()})
+    office = program_of(town.street_officer)
+    entry, confirmation = f"registers/entries/{key}", f"registers/steps/{receipt.pk}/confirmation"
+    read = office.get(entry).headers["ETag"]
+    assert problem(office.post(confirmation, {"id": new()})) == (428, "api.if-match")
+    change_entry(entry=Entry.objects.get(), values={"name": "2号"}, because="编号有误", by=actor(town.secretary))
+    for tag in (read, '"unknown"'):
+        assert problem(office.post(confirmation, {"id": new()}, if_match=tag)) == (412, "api.stale")
+    assert find_branches(town.member.person) == [town.first]
+    answer = office.change(confirmation, entry)
     assert answer.status_code == 200, answer.text
     assert find_branches(town.member.person) == [town.second]
     assert Entry.objects.get().step == "received"

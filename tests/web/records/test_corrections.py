@@ -304,6 +304,6 @@ def test_a_program_requests_a_correction_and_another_accepts_it(cast, record):
         )
     [listed] = office.get("corrections?state=waiting").json()["items"]
     assert [change["after"] for change in listed["changes"]] == ["二楼"]
-    assert office.send("POST", f"corrections/{body['id']}/approval", {"id": new()}).json()["state"] == "accepted"
-    assert office.send("POST", f"corrections/{body['id']}/approval", {"id": new()}).status_code == 409
+    assert office.decide(f"corrections/{body['id']}/approval", {"id": new()}).json()["state"] == "accepted"
+    assert office.decide(f"corrections/{body['id']}/approval", {"id": new()}).status_code == 409
     assert list(Activity.objects.filter(place="二楼")) == [record]

@@ -104,7 +104,7 @@ def test_programs_correct_confirm_and_remove_rows(town, project, colleague):
     first.post(f"{row}/confirmation", {"id": new()})
     request = first.post(f"{row}/removal", {"id": new(), "because": "重复"}).json()["successor"]
     assert first.post(f"{row}/removal", {"id": new(), "because": "重复"}).json()["warning_codes"] == ["api.waiting"]
-    assert "warnings" not in second.post(f"registers/log-rows/{request}/confirmation", {"id": new()}).json()
+    assert "warnings" not in second.decide(f"registers/log-rows/{request}/confirmation", {"id": new()}).json()
     assert (first.get(rows).json()["items"], first.get(row).json()["state"]) == ([], "ended")
 
 

@@ -105,18 +105,20 @@ def test_a_decision_reaches_the_other_side_only_when_it_counts(town, street, ope
         assert "不予补助" not in said(street.get(address)), address
     assert program_of(town.street_officer).get(f"registers/entries/{opened.pk}").json()["values"] == VALUES
     confirming = program_of(second)
-    assert confirming.post(f"registers/steps/{waiting['id']}/confirmation", {"id": new()}).json()["stage"] == "-"
+    assert confirming.decide(f"registers/steps/{waiting['id']}/confirmation", {"id": new()}).json()["stage"] == "-"
     assert "拟不予补助" in said(street.get(at("entry", opened.pk)))
     browser_of(town.district_officer).post(at("changing", opened.pk), VALUES | {"verdict": "补助"})
     assert "不予补助 → <b>补助</b>" in said(browser_of(second).get(at("entry", opened.pk)))
     correction = confirming.get(f"registers/entries/{opened.pk}").json()["correction"]
     assert correction["values"] == {"verdict": "补助"}
-    answer = confirming.post(f"registers/steps/{correction['id']}/return", {"id": new(), "because": "依据不足"}).json()
+    answer = confirming.decide(
+        f"registers/steps/{correction['id']}/return", {"id": new(), "because": "依据不足"}
+    ).json()
     assert (answer["values"]["verdict"], answer["returned"][0]["because"]) == ("不予补助", "依据不足")
     answer = deciding.post(f"registers/steps/{waiting['id']}/day", {"id": new(), "on": "2018-05-29"}).json()
     assert read_days()["graded"] == "05-30"
     assert "30日 → <b>2018年5月29日</b>" in said(browser_of(second).get(at("entry", opened.pk)))
-    confirming.post(f"registers/steps/{answer['correction']['id']}/confirmation", {"id": new()})
+    confirming.decide(f"registers/steps/{answer['correction']['id']}/confirmation", {"id": new()})
     assert read_days()["graded"] == "05-29"
 
 

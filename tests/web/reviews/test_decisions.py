@@ -115,7 +115,8 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     district.post(row.find("form").action, verdict)  # Only the API takes this verdict.
     assert not QuarterLook.objects.exists()
     address = f"/api/v1/organizations/{cast.first.code}/second-looks"
-    assert district.post(address, {"id": str(uuid7()), **verdict}, "application/json").status_code == 201
+    read = {"If-Match": district.get("/api/v1/second-looks/quarters").headers["ETag"]}
+    assert district.post(address, {"id": str(uuid7()), **verdict}, "application/json", headers=read).status_code == 201
     assert is_unchecked()
     assert not read_rows(district)
     look = QuarterLook.objects.get()

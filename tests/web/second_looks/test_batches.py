@@ -291,11 +291,11 @@ def test_a_townships_import_of_earlier_months_is_owed_only_while_it_is_accepted(
     assert counts == [2, 0]  # The township is not blamed for records that await the county's verdict.
     assert [row["id"] for row in program.get("second-looks/imports").json()["items"]] == [str(run.pk)]
     assert open_panel(browser_of(county.district_officer))[1] and not earlier.exists()
-    given = program.post(f"imports/{run.pk}/verdict", {"id": new(), "verdict": "on_time"}).json()
+    given = program.decide(f"imports/{run.pk}/verdict", {"id": new(), "verdict": "on_time"}).json()
     assert (given["answer"], earlier.count(), earlier.met().count()) == ("on_time", 2, 2)
-    assert program.post(f"imports/{run.pk}/verdict", {"id": new(), "verdict": "late"}).status_code >= 400
+    assert program.decide(f"imports/{run.pk}/verdict", {"id": new(), "verdict": "late"}).status_code >= 400
     program.post(f"second-looks/quarters/{given['id']}/withdrawal", {"id": new()})
-    program.post(f"imports/{run.pk}/verdict", {"id": new(), "verdict": "not_accepted", "because": "查无此事"})
+    program.decide(f"imports/{run.pk}/verdict", {"id": new(), "verdict": "not_accepted", "because": "查无此事"})
     assert not earlier.exists()
 
 

@@ -12,6 +12,7 @@ from django.db import IntegrityError, connection
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.cache_states import select_states
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import LONGEST_LIFE, Account, Instruction, Key
 from taizhang.domain.access.policy import require_permission
@@ -99,10 +100,12 @@ def find_key(secret: str, *, on: date) -> Key | None:
 
     If the key is valid, the day of its use is stored, but not the time or the IP address.
     """
-    key = Key.objects.select_related("account__person").filter(digest=hash_secret(secret)).first()
+    keys = Key.objects.select_related("account__person").filter(digest=hash_secret(secret))
+    key = keys.annotate(cache_states=select_states(frozenset())).first()
     if key is None:
         return None
     key.account.key = key
+    key.account.cache_states = key.cache_states  # The API tells its caller this version of the data.
     if key.opens(on) and key.account.is_active and key.last_used_on != on:
         Key.objects.filter(pk=key.pk).update(last_used_on=on)
     return key

@@ -183,7 +183,15 @@ def set_objection(*, score: MemberScore, text: str | None, by: Actor) -> None:
         about = About("scoreround", score_round.pk, str(score_round))
         link = f"/appraisals/scores/{score_round.organization.code}/?period={score_round.period}"
         notify(people=keepers, kind=Kind.OWN_SCORE_DISPUTED, about=about, link=link, by=by)
-    note(Note("member-scores.object" if score.objection else "member-scores.unobject", score_round, by))
+    note(
+        Note(
+            "member-scores.object" if score.objection else "member-scores.unobject",
+            score_round,
+            by,
+            subjects=[score.pk],
+            rests_on=[score.pk],
+        )
+    )
 
 
 @action
@@ -212,7 +220,7 @@ def answer_objection(*, score: MemberScore, is_upheld: bool, answer: str, by: Ac
         )
     score.save()
     _notify_members(score_round, [score.person_id], Kind.OWN_SCORE_ANSWERED, by)
-    note(Note("member-scores.answer", score_round, by))
+    note(Note("member-scores.answer", score_round, by, subjects=[score.pk], rests_on=[score.pk]))
 
 
 @action

@@ -82,7 +82,8 @@ def add_questions(
         for number, (entry, content) in enumerate(new, last + 1)
     )
     if rows:
-        note(Note("banks.add", bank, by, details={"count": len(rows)}, subjects=[row.pk for row in rows]))
+        # Colleagues add their own questions.
+        note(Note("banks.add", bank, by, details={"count": len(rows)}, subjects=[row.pk for row in rows], rests_on=()))
     return rows
 
 

@@ -102,7 +102,7 @@ def _update(verb: str, bank: Bank, rows: QuestionQuerySet, by: Actor, **changes:
     keys = list(rows.values_list("pk", flat=True))
     if keys:
         Question.objects.filter(pk__in=keys).update(**changes)
-        note(Note(verb, bank, by, details={"count": len(keys)}, subjects=keys))
+        note(Note(verb, bank, by, details={"count": len(keys)}, subjects=keys, rests_on=keys))
     return len(keys)
 
 

@@ -6,7 +6,7 @@ Their audit entries never contain an answer or a mark.
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -49,7 +49,16 @@ def issue_slips(*, exam: Exam, people: Collection[UUID], replace: bool = False, 
         slip.code_index = index_code(derive_code(slip.pk))
         slips[slip.person_id] = slip
     insert_many(Slip, new)
-    note(Note("exams.replace_slips" if replace else "exams.print_slips", exam, by, details={"count": len(slips)}))
+    # Each branch prints the slips of its own members.
+    note(
+        Note(
+            "exams.replace_slips" if replace else "exams.print_slips",
+            exam,
+            by,
+            details={"count": len(slips)},
+            rests_on=(),
+        )
+    )
     return {person_id: recover_code(slip) for person_id, slip in slips.items()}
 
 
@@ -80,7 +89,8 @@ def enter_sheets(*, exam: Exam, entries: Sequence[SheetEntry], by: Actor) -> int
         (replaced if entry.person_id in earlier else added).append(sitting)
     insert_many(Sitting, added)
     Sitting.objects.bulk_update(replaced, REPLACED_FIELDS)
-    note(Note("exams.enter_sheets", exam, by, details={"count": len(entries)}))
+    # Each branch enters the sheets of its own members.
+    note(Note("exams.enter_sheets", exam, by, details={"count": len(entries)}, rests_on=()))
     return len(entries)
 
 
@@ -88,7 +98,8 @@ def enter_sheets(*, exam: Exam, entries: Sequence[SheetEntry], by: Actor) -> int
 def remove_sheet(*, exam: Exam, person_id: UUID, by: Actor) -> None:
     """Remove a paper sheet that was entered for the wrong member."""
     if exam.sittings.filter(person=person_id, started_at=None).delete()[0]:
-        note(Note("exams.remove_sheet", exam, by))
+        # Other branches work on their own sheets meanwhile.
+        note(Note("exams.remove_sheet", exam, by, rests_on=()))
 
 
 @action
@@ -111,7 +122,8 @@ def judge_answers(*, exam: Exam, credits: Mapping[tuple[UUID, int], int], by: Ac
         sitting.credits[str(number)] = credit
     if credits:
         update_many(Sitting, list(sittings.values()), ["credits"])
-        note(Note("exams.judge", exam, by, details={"count": len(credits)}))
+        answers = [uuid5(key, str(number)) for key, number in credits]  # Colleagues may mark other answers meanwhile.
+        note(Note("exams.judge", exam, by, details={"count": len(credits)}, subjects=answers, rests_on=answers))
     return len(credits)
 
 

@@ -26,6 +26,7 @@ from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.filters import Selection, read_identifiers
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.seen import leave_out_unseen
 from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 MAX_UNDONE = 20  # The most questions that the URL of an undo can name.
@@ -133,4 +134,6 @@ def _find_ticked(request: PageRequest, bank: Bank) -> list[Question]:
     if selection.everything:
         chosen = QuestionFilter.from_query(request.GET)
         rows = chosen.apply(chosen.select(rows, request.today))
-    return list(selection.rows(rows))
+    questions = {question.pk: question for question in selection.rows(rows)}
+    keys = leave_out_unseen(request, questions, lambda changed: (str(questions[key]) for key in sorted(changed)))
+    return [questions[key] for key in keys]

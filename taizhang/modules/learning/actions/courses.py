@@ -150,7 +150,8 @@ def share_places(*, course: Course, organization: Organization, places: int, by:
     else:
         Share.objects.filter(course=course, organization=organization).delete()
     _reseat(course, by)
-    note(Note("courses.share", course, by, details={"organization": organization.code, "places": places}))
+    # Each office shares out its own places.
+    note(Note("courses.share", course, by, details={"organization": organization.code, "places": places}, rests_on=()))
 
 
 def lock_course(course: Course) -> Course:
@@ -173,7 +174,8 @@ def fill_places(course: Course, seating: Seating, by: Actor) -> None:
         update_many(Invitation, promoted, ("answer",))
         people = [invitation.person_id for invitation in promoted]
         notify(people=people, kind=Kind.COURSE_PLACE, about=describe(course), link=OWN_COURSES_LINK, by=by)
-        note(Note("courses.promote", course, by, details={"count": len(people)}, subjects=people))
+        # A free place passes on, whoever has answered meanwhile.
+        note(Note("courses.promote", course, by, details={"count": len(people)}, subjects=people, rests_on=()))
 
 
 def find_coming_sessions(course: Course, on: date) -> QuerySet[Session]:

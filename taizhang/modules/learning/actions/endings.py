@@ -58,7 +58,8 @@ def _move_invitation(invitation: Invitation, branch: Placement, by: Actor) -> No
     if pool.free <= 0 and invitation not in pool.invitations:
         invitations = invitations.exclude(answer=Answer.ACCEPTED)
     if invitations.update(organization=branch.organization_id, invited_on=by.on):
-        note(Note("courses.move", course, by, subjects=[invitation.person_id]))
+        # This follows from the member's move.
+        note(Note("courses.move", course, by, subjects=[invitation.person_id], rests_on=()))
         fill_places(course, Seating.load(course, by.on), by)
 
 
@@ -84,7 +85,10 @@ def requeue_restored(*, person_id: UUID, by: Actor) -> None:
         if any(pool.free < 0 and invitation in pool.invitations for pool in Seating.load(course, by.on).pools):
             invitation.answer = Answer.WAITING
             invitation.save(update_fields=["answer"])
-            note(Note("courses.answer", course, by, details={str(Answer.WAITING): 1}, subjects=[person_id]))
+            # This follows from the member's return.
+            note(
+                Note("courses.answer", course, by, details={str(Answer.WAITING): 1}, subjects=[person_id], rests_on=())
+            )
 
 
 def find_coming_courses(on: date) -> QuerySet[Session, Any]:

@@ -50,7 +50,8 @@ def invite_people(*, course: Course, people: Sequence[UUID], by: Actor) -> list[
     insert_many(Invitation, invitations)
     if find_coming_sessions(course, by.on).exists():
         notify(people=people, kind=Kind.COURSE_INVITATION, about=describe(course), link=OWN_COURSES_LINK, by=by)
-    note(Note("courses.invite", course, by, details={"count": len(people)}, subjects=people))
+    # Each branch invites its own members.
+    note(Note("courses.invite", course, by, details={"count": len(people)}, subjects=people, rests_on=()))
     return invitations
 
 
@@ -89,7 +90,8 @@ def answer_invitations(*, course: Course, answers: Mapping[UUID, Answer], by: Ac
             invitation.turn = turn
     update_many(Invitation, answered, ("answer", "turn"))
     details = dict(Counter(str(invitation.answer) for invitation in answered))
-    note(Note("courses.answer", course, by, details=details, subjects=[row.person_id for row in answered]))
+    # Others answer their own invitations meanwhile.
+    note(Note("courses.answer", course, by, details=details, subjects=[row.person_id for row in answered], rests_on=()))
     fill_places(course, Seating.load(course, by.on), by)
     return list(answered)
 
@@ -116,7 +118,8 @@ def withdraw_invitation(*, invitation: Invitation, by: Actor) -> None:
         values=values,
         by=by,
     )
-    note(Note("courses.withdraw", course, by, subjects=[invitation.person_id]))
+    # Others answer their own invitations meanwhile.
+    note(Note("courses.withdraw", course, by, subjects=[invitation.person_id], rests_on=()))
     fill_places(course, Seating.load(course, by.on), by)
 
 

@@ -99,7 +99,16 @@ def take_roll(*, session: Session, present: Collection[UUID], by: Actor) -> None
     new = attendees - before
     insert_many(SessionAttendance, [SessionAttendance(session=session, person_id=key) for key in sorted(new)])
     _write_log_row(course, session, len(attendees), by)
-    note(Note("courses.roll", course, by, details={"on": session.held_on, "count": len(attendees)}))
+    note(
+        Note(
+            "courses.roll",
+            course,
+            by,
+            details={"on": session.held_on, "count": len(attendees)},
+            subjects=[session.pk],
+            rests_on=[session.pk],
+        )
+    )
     _close_if_held(course, by)
     concerned = Membership.objects.on(session.held_on).filter(person__in=attendees | before)
     follow_facts(evidence="hours", organizations=set(concerned.values_list("organization", flat=True)), by=by)

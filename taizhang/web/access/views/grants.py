@@ -24,6 +24,7 @@ from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.seen import leave_out_unseen
 
 MANAGE = Permission.GRANTS_MANAGE
 
@@ -66,7 +67,9 @@ def endings(request: PageRequest) -> HttpResponse:
     """Show which of the selected grants can be ended, and end them on POST."""
     rows = _chosen(request)
     if request.method == "POST":
-        ended = end_and_notify(grant_ids=[grant.pk for grant in rows], by=request.by)
+        holders = {grant.pk: grant.person.name for grant in rows}
+        keys = leave_out_unseen(request, holders, lambda changed: sorted(holders[key] for key in changed))
+        ended = end_and_notify(grant_ids=keys, by=request.by)
         message = ngettext("%(n)s grant has been ended.", "%(n)s grants have been ended.", len(ended)) % {
             "n": len(ended)
         }

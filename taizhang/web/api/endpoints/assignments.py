@@ -166,7 +166,7 @@ def answer_withdrawal(request: PageRequest, key: UUID, body: Sent) -> Assignment
     return _change_duty(request, lookups.find_duty_to_answer(request, key), body, answers.withdraw_answer)
 
 
-@post("duties/{uuid:key}/answer/return", "assignment_answer_return", GIVE, AssignmentRecipient)
+@post("duties/{uuid:key}/answer/return", "assignment_answer_return", GIVE, AssignmentRecipient, decides=True)
 def answer_return(request: PageRequest, key: UUID, body: Because) -> AssignmentRecipient | Created:
     """Send back an organisation's answer to an assignment, with a reason of up to 200 characters."""
     act = partial(answers.return_answer, because=body.because)

@@ -114,7 +114,7 @@ def correction(request: PageRequest, key: UUID) -> ActivityCorrection:
     return _build(request, key)
 
 
-@post("corrections/{uuid:key}/approval", "correction_approval", REVIEW, ActivityCorrection)
+@post("corrections/{uuid:key}/approval", "correction_approval", REVIEW, ActivityCorrection, decides=True)
 def approval(request: PageRequest, key: UUID, body: ApprovalSent) -> ActivityCorrection | Created:
     """Accept a request to correct a gathering.
 
@@ -124,7 +124,7 @@ def approval(request: PageRequest, key: UUID, body: ApprovalSent) -> ActivityCor
     return _change(request, key, body, lambda row: accept_correction(correction=row, answer=answer, by=request.by))
 
 
-@post("corrections/{uuid:key}/return", "correction_return", REVIEW, ActivityCorrection)
+@post("corrections/{uuid:key}/return", "correction_return", REVIEW, ActivityCorrection, decides=True)
 def sent_back(request: PageRequest, key: UUID, body: Because) -> ActivityCorrection | Created:
     """Send back a request to correct a gathering, with a reason of at most 400 characters."""
     because = body.because

@@ -182,13 +182,13 @@ def removal(request: PageRequest, key: UUID, body: Because) -> LogRowAnswer:
     return _change(request, key, body, lambda row: remove_log_row(row=row, because=body.because, by=request.by))
 
 
-@post(f"{ROW}/confirmation", "register_row_confirmation", WRITE, LogRowAnswer)
+@post(f"{ROW}/confirmation", "register_row_confirmation", WRITE, LogRowAnswer, decides=True)
 def confirmation(request: PageRequest, key: UUID, body: Sent) -> LogRowAnswer:
     """Confirm a pending change to a log row that another person entered."""
     return _change(request, key, body, lambda row: confirm_log_row(row=row, by=request.by))
 
 
-@post(f"{ROW}/return", "register_row_return", WRITE, LogRowAnswer)
+@post(f"{ROW}/return", "register_row_return", WRITE, LogRowAnswer, decides=True)
 def row_return(request: PageRequest, key: UUID, body: Because) -> LogRowAnswer:
     """Send back a pending change to a log row that another person entered."""
     return _change(request, key, body, lambda row: return_log_row(row=row, because=body.because, by=request.by))

@@ -363,7 +363,7 @@ def _read_steps(request: PageRequest, steps: Iterable[DatedStep]) -> list[StepIn
     return [StepInput(step.step, step.on, step.note, meeting=read_meeting(request, step.meeting)) for step in steps]
 
 
-@post(f"{STEP}/confirmation", "register_step_confirmation", REVIEW, RegisterEntryLine)
+@post(f"{STEP}/confirmation", "register_step_confirmation", REVIEW, RegisterEntryLine, decides=True)
 def step_confirmation(request: PageRequest, key: UUID, body: Sent) -> RegisterEntryLine:
     """Confirm a pending step or correction of a register entry."""
     step = get_step(request, key, REVIEW)
@@ -374,7 +374,7 @@ def step_confirmation(request: PageRequest, key: UUID, body: Sent) -> RegisterEn
     return _load_and_describe_entry(request, step.entry_id)
 
 
-@post(f"{STEP}/return", "register_step_return", WRITE, RegisterEntryLine)
+@post(f"{STEP}/return", "register_step_return", WRITE, RegisterEntryLine, decides=True)
 def step_return(request: PageRequest, key: UUID, body: Because) -> RegisterEntryLine:
     """Send back a register entry's step or correction that awaits confirmation.
 

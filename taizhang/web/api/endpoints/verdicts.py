@@ -155,7 +155,7 @@ def waiting_imports(request: PageRequest) -> Page[WaitingImport]:
     )
 
 
-@post("imports/{uuid:key}/verdict", "import_verdict", JUDGE, QuarterLookLine)
+@post("imports/{uuid:key}/verdict", "import_verdict", JUDGE, QuarterLookLine, decides=True)
 def import_verdict(request: PageRequest, key: UUID, body: ImportVerdictSent) -> QuarterLookLine | Created:
     """Give a verdict on an import of earlier months' meetings. Accepting the import approves its pending records."""
     find_judged_import(request, key)
@@ -170,7 +170,7 @@ def import_verdict(request: PageRequest, key: UUID, body: ImportVerdictSent) -> 
     return Created(line) if is_new else line
 
 
-@post("organizations/{code}/second-looks", "quarter_verdict", JUDGE, QuarterLookLine)
+@post("organizations/{code}/second-looks", "quarter_verdict", JUDGE, QuarterLookLine, decides=True)
 def quarter_verdict(request: PageRequest, code: str, body: QuarterVerdictSent) -> QuarterLookLine | Created:
     """Give a verdict on an organisation's records of a quarter.
 

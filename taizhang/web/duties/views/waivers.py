@@ -1,5 +1,6 @@
 """Views that waive duties and withdraw waivers, singly or in bulk."""
 
+from collections.abc import Iterator
 from http import HTTPStatus
 from typing import Any
 from uuid import UUID
@@ -33,6 +34,7 @@ from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.seen import leave_out_unseen
 
 WAIVE = Permission.DUTIES_WAIVE
 
@@ -65,7 +67,7 @@ def waivers(request: PageRequest) -> HttpResponse:
     """Preview which of the selected duties can be waived (GET), or waive them for a reason (POST)."""
     rows = _list_selected_duties(request) if request.method == "POST" or Selection.of(request.GET) else []
     if request.method == "POST":
-        return _waive(request, [duty.pk for duty in rows])
+        return _waive(request, leave_out_changed_duties(request, [duty.pk for duty in rows]))
     duties = find_waivable(rows, request.by)
     rules = find_pack(request.today)
     skipped = [(_label_duty(duty, rules, request), refusal.sentence(gettext)) for duty, refusal in duties.refused]
@@ -130,6 +132,17 @@ def _waive(request: PageRequest, keys: list[Any]) -> HttpResponse:
     undo = reverse("duties:withdrawals", args=[batch_number(request.by.at)]) + DutyFilter.carried(request.GET)
     show_message(request, describe_waived(result), undo=undo if result.possible else "")
     return _to_list(request)
+
+
+def leave_out_changed_duties(request: PageRequest, duty_ids: list[UUID]) -> list[UUID]:
+    """Return the duties of a batch without those that others have changed since the page was opened."""
+
+    def list_names(keys: set[UUID]) -> Iterator[str]:
+        rules = find_pack(request.today)
+        changed = within(request, Duty.objects.filter(pk__in=keys)).known().order_by("due_on", "pk")
+        return (_label_duty(duty, rules, request) for duty in changed)
+
+    return leave_out_unseen(request, duty_ids, list_names)
 
 
 def _label_duty(duty: Any, rules: Any, request: PageRequest) -> str:

@@ -43,7 +43,7 @@ from taizhang.web.ui.public_address import draw_qr_code, find_public_address
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 WRITE = Permission.RECORDS_WRITE
-SKIPPED = {"csrfmiddlewaretoken", "roll_key", DRAFT_BASELINE}
+SKIPPED = {"csrfmiddlewaretoken", "seen_until", "roll_key", DRAFT_BASELINE}
 SHOWN = 100
 THROWN = "thrown_draft"  # The session key of the last discarded draft, which is kept for undoing.
 SIGNER = TimestampSigner(salt="taizhang.records.check-in")

@@ -9,7 +9,7 @@ const KEEPALIVE_BYTES = 60000; // A browser refuses to send more than 64 KiB for
 const CONFLICT = 409;
 const BUSY = 503;
 const SAFE = new Set(["saved", "waiting"]); // states that must not be taken to include the chosen files
-const SKIPPED = new Set(["csrfmiddlewaretoken"]);
+const SKIPPED = new Set(["csrfmiddlewaretoken", "seen_until"]);
 
 export function enhance(form) {
   const key = `draft:${form.dataset.draftKey ?? location.pathname}`;

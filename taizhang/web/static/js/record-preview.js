@@ -1,6 +1,6 @@
 // Asks the server what follows from the record form, but only if the answer can differ from the last one.
 // The answer brings the notes of all parts, and another roll if the day or the kinds ask for one.
-const ALWAYS_IGNORED = /^(csrfmiddlewaretoken|roll_key|listed|seen|shown|draft-shown|because|files)$/;
+const ALWAYS_IGNORED = /^(csrfmiddlewaretoken|seen_until|roll_key|listed|seen|shown|draft-shown|because|files)$/;
 const WITHOUT_EFFECT = /^(title|place|lecturer|theme|chair|absent|came)$|^(why|reason)-/;
 
 export class Preview {

@@ -11,6 +11,7 @@ from lxml import html
 from tests.everywhere.crawls.pages.crawl import Crawl
 
 FORMS_WITHOUT_TOKEN = "//form[@method='post'][not(.//input[@name='csrfmiddlewaretoken'])]"
+FORMS_WITHOUT_VERSION = "//body[@data-account]//form[@method='post'][not(.//input[@name='seen_until'])]"
 
 
 def check_markup(crawl: Crawl) -> Iterator[str]:
@@ -25,6 +26,7 @@ def _list_faults(page: html.HtmlElement) -> Iterator[str]:
     labelled = page.xpath("//label[not(ancestor::template)]/@for")
     yield from (f"has a label for the missing input {name}" for name in labelled if name not in identifiers)
     yield from (f"has no token in the form for {form.get('action')}" for form in page.xpath(FORMS_WITHOUT_TOKEN))
+    yield from (f"has no version in the form for {form.get('action')}" for form in page.xpath(FORMS_WITHOUT_VERSION))
     targets = {urlsplit(target) for target in page.xpath("//a/@href | //form/@action | //@formaction | //@hx-get")}
     paths = {target.path for target in targets if not target.netloc and target.path.startswith("/")}
     yield from (f"links to {path}, which has no route" for path in paths if not _has_route(path))

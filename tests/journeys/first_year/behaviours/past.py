@@ -114,7 +114,7 @@ def _correct(past: Past, branch: str, record: Activity, **changes: Any) -> None:
     entry = replace(RecordEntry.of(record), decision_duty_ids=(), **changes)
     secretary = past.users[COUNTY.name_member(branch, 0)]
     correction = request_correction(entry=entry, because="原台账登记有误。", by=_act(secretary))
-    api.create(past.users[COLLEAGUE], f"corrections/{correction.pk}/approval")
+    api.act(past.users[COLLEAGUE], f"{api.ROOT}corrections/{correction.pk}", "approval")
 
 
 def _open_batch(user: User, words: str) -> Page:

@@ -77,7 +77,7 @@ def submit_approval(district):
 @event(1)
 def return_approval(district):
     case = _choose_case(district, lambda case: case.waiting)
-    district.office(case.branch).send(f"registers/steps/{case.find_step(case.waiting).pk}/return", because=BECAUSE)
+    district.office(case.branch).decide(f"registers/steps/{case.find_step(case.waiting).pk}/return", because=BECAUSE)
     return Affected(f"/{case.path}/", case.branch, BECAUSE)
 
 
@@ -191,7 +191,7 @@ def revoke_step(district: District, case: Case, code: str) -> None:
     proposals = StepTaken.objects.proposals().filter(entry=case.pk)
     try:
         for proposal in proposals.all():
-            district.office(colleague=1).send(f"registers/steps/{proposal.pk}/confirmation")
+            district.office(colleague=1).decide(f"registers/steps/{proposal.pk}/confirmation")
     finally:
         for proposal in proposals.all():
             district.office().send(f"registers/steps/{proposal.pk}/undoing", because=BECAUSE)
@@ -231,7 +231,7 @@ def _deliberate(district: District, case: Case) -> None:
 def _decide(district: District, case: Case, codes: Iterable[str]) -> None:
     office = district.office(case.branch)
     if case.waiting:
-        office.send(f"registers/steps/{case.find_step(case.waiting).pk}/confirmation")
+        office.decide(f"registers/steps/{case.find_step(case.waiting).pk}/confirmation")
     else:
         _take(office, case, codes, district.today)
 

@@ -75,7 +75,7 @@ def confirm_receipt(district):
     letter = district.choose(case for case in read_cases(TRANSFERS) if case.is_open and case.waiting)
     member = district.members[letter.person_id]
     office = district.office(district.find_successor(letter.branch))
-    office.send(f"registers/steps/{letter.find_step('received').pk}/confirmation")
+    office.decide(f"registers/steps/{letter.find_step('received').pk}/confirmation")
     _note_confirmer(district, letter, office.by.name)
     if not find_move_under_review(letter, member):
         day = date.fromisoformat(letter.values["received_on"])

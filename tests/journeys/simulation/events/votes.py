@@ -43,7 +43,7 @@ def hold_election(district):
 @event(2, then="revoke_election fill_vacancies")
 def confirm_election(district):
     election = district.choose(Election.objects.filter(activity__submission__state="submitted"))
-    district.office(election.organization.code).send(f"elections/{election.pk}/confirmation")
+    district.office(election.organization.code).decide(f"elections/{election.pk}/confirmation")
     district.note_correction(election.held_on)
 
 

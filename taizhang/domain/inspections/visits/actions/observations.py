@@ -1,14 +1,14 @@
 """Store observations and pictures from an inspector's phone, and conclude visits."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
 
 from django.db.models import Q
 
-from taizhang.core.actions import action, note
+from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.policy import holders_below
@@ -105,7 +105,7 @@ def store_observations(
         receipts.append(Receipt(entry.id, ReceiptStatus.KEPT))
     if created:
         Observation.objects.bulk_create(created)
-        note(build_visit_note("visits.observe", visit, by, items=len(created)))
+        note(_build_own_note("visits.observe", visit, by, items=len(created)))
     return receipts
 
 
@@ -243,7 +243,7 @@ def withdraw_picture(*, visit: Visit, id: UUID, by: Actor) -> Receipt:
         moments = {"made_at": by.at, "received_at": by.at, "taken_back_at": by.at}
         nothing = {"kind": PictureKind.PHOTO, "media_type": "", "size": 0, "skew_seconds": 0}
         Picture.objects.create(id=id, visit=visit, person_id=inspector.person_id, **nothing, **moments)
-    note(build_visit_note("visits.take-picture-back", visit, by, picture=str(id)))
+    note(_build_own_note("visits.take-picture-back", visit, by, picture=str(id)))
     return Receipt(id, ReceiptStatus.KEPT)
 
 
@@ -280,7 +280,7 @@ def _store(*, visit: Visit, entry: PictureEntry, file: ReceivedFile, by: Actor) 
         received_at=by.at,
     )
     file.put_in_store()
-    note(build_visit_note("visits.take-picture", visit, by, picture=str(entry.id)))
+    note(_build_own_note("visits.take-picture", visit, by, picture=str(entry.id)))
     return Receipt(entry.id, ReceiptStatus.KEPT)
 
 
@@ -385,3 +385,8 @@ def _notify_organization(visit: Visit, by: Actor) -> None:
     values = {"visit_on": visit.visits_on}
     recipients = people.get(visit.organization_id, ())
     notify(people=recipients, kind=Kind.VISIT_CONCLUDED, about=about, link=link, values=values, by=by)
+
+
+def _build_own_note(verb: str, visit: Visit, by: Actor, **details: object) -> Note:
+    """Build the audit note for an inspector's own observation, which does not rest on those of the colleagues."""
+    return replace(build_visit_note(verb, visit, by, **details), rests_on=())

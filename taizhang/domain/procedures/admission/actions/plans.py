@@ -19,4 +19,5 @@ def set_admission_plan(*, register: Register, office: Organization, number: int 
         plans.delete()
     else:
         AdmissionPlan.objects.update_or_create(**key, defaults={"number": number})
-    note(Note("registers.plan", register, by, office.pk, details={"year": by.on.year, "number": number}))
+    # Each office has its own plan in the register.
+    note(Note("registers.plan", register, by, office.pk, details={"year": by.on.year, "number": number}, rests_on=()))

@@ -142,6 +142,7 @@ def note_log_rows(rows: Sequence[LogRow], by: Actor) -> None:
                 entry,
                 by,
                 details=details,
+                rests_on=(),  # Colleagues add their own rows to the log.
             )
         )
 

@@ -1,0 +1,91 @@
+"""Refuse an action whose subject somebody else has changed since its actor saw it.
+
+The number of the audit trail's last entry is the version of all data. A page or an API response tells that number, the
+next request returns it, and it becomes `Actor.seen`. When the action finishes, each of its notes names the rows that it
+rests on. If somebody else has left a later entry about one of them, the action is rolled back with `Unseen`.
+
+`actions.py` applies this to every action, in the statement that locks the audit chain, so no race escapes it. An actor
+without `seen`, such as a job, is never refused.
+"""
+
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from uuid import UUID
+
+from django.db import connection
+
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import uuid_array
+from taizhang.core.cache_states import LOOKS
+from taizhang.core.verification.audit_trail import Probe
+from taizhang.kernel.errors import N_, Refused
+
+UNSEEN = "actions.unseen"
+# These entries change nothing on which anybody decides.
+HARMLESS_VERBS = (*LOOKS, "accounts.namesakes", "accounts.renew", "archives.download")
+_IS_UNSEEN = "number > %s AND actor_id IS DISTINCT FROM %s AND verb NOT LIKE 'access.%%' AND verb <> ALL(%s)"
+_CHANGES = f"""
+SELECT subject_id FROM audit_auditentry WHERE subject_id = ANY(%s::uuid[]) AND {_IS_UNSEEN}
+UNION SELECT further.subject_id FROM audit_auditsubject further JOIN audit_auditentry ON number = further.entry_id
+WHERE further.subject_id = ANY(%s::uuid[]) AND {_IS_UNSEEN}
+"""  # noqa: S608  # constants
+
+Describe = Callable[["Unseen"], Refused]
+
+_describe: ContextVar[Describe | None] = ContextVar("who describes unseen changes", default=None)
+
+
+class Unseen(Refused):
+    """The refusal of an action that rests on the rows `keys`, of which somebody else has changed at least one."""
+
+    def __init__(self, keys: Collection[UUID], by: Actor) -> None:
+        super().__init__(
+            N_("Somebody else changed this after you opened it, so nothing was saved."),
+            N_("Look at it as it is now, and then decide again."),
+            code=UNSEEN,
+        )
+        self.keys = keys
+        self.by = by
+
+
+def build_probe(keys: Collection[UUID], by: Actor) -> Probe:
+    """Build the condition that somebody else has changed one of the rows `keys` since the actor saw them."""
+    return Probe(f"EXISTS ({_CHANGES})", _list_parameters(keys, by))
+
+
+def find_unseen(keys: Collection[UUID], by: Actor) -> set[UUID]:
+    """Return those of the rows `keys` that somebody else has changed since the actor saw them.
+
+    An action on a batch calls this first, to skip these rows instead of being refused as a whole.
+    """
+    if by.seen is None or not keys:
+        return set()
+    with connection.cursor() as cursor:
+        return {key for (key,) in cursor.execute(_CHANGES, _list_parameters(keys, by)).fetchall()}
+
+
+@contextmanager
+def describe_unseen_with(describe: Describe) -> Iterator[None]:
+    """Let `describe` replace each `Unseen` of the block by a refusal that tells its reader what has changed."""
+    token = _describe.set(describe)
+    try:
+        yield
+    finally:
+        _describe.reset(token)
+
+
+@contextmanager
+def describing_unseen() -> Iterator[None]:
+    """Have an `Unseen` of the block described. The block must have rolled back its transaction by then."""
+    try:
+        yield
+    except Unseen as unseen:
+        describe = _describe.get()
+        if describe is None:
+            raise
+        raise describe(unseen) from None
+
+
+def _list_parameters(keys: Collection[UUID], by: Actor) -> list[object]:
+    return [uuid_array(list(keys)), by.seen, by.person_id, list(HARMLESS_VERBS)] * 2
