@@ -28,3 +28,10 @@ class CoreConfig(AppConfig):
         modules = [app for app in apps.get_app_configs() if app.name.startswith("taizhang.modules.")]
         if any(type(module).ready is not AppConfig.ready for module in modules):
             run_all_hooks()
+
+    def provide_receivers(self) -> None:
+        """Connect the guard of dependants first, so that the other receivers see what it changes."""
+        from taizhang.core.actions import action_finishing
+        from taizhang.core.dependants import enforce_dependants
+
+        action_finishing.connect(enforce_dependants)
