@@ -101,6 +101,9 @@ class Dependant:
     `find` returns the rows whose basis does not hold, among those that match its filter, which may be empty. It leaves
     out the rows that are marked already. `code` is also the code of the refusal or question, in which each row is
     named by `label`, and linked to its `address`.
+
+    `finds_only_faults` is false if `find` cannot tell whether a row was updated already. The update must then be safe
+    to repeat, and stored data is not searched.
     """
 
     code: str
@@ -109,6 +112,7 @@ class Dependant:
     policy: Refuse | Ask | Follow
     address: Callable[[Any], str] | None = None
     label: Callable[[Any], str] = str
+    finds_only_faults: bool = True
 
     def name_rows(self, rows: Sequence[Any]) -> list[str]:
         """Name `rows` for a message. A page turns an address in brackets into a link, and a program can read it."""
@@ -126,7 +130,7 @@ def declare(dependant: Dependant) -> None:
 def find_stored_faults() -> Iterator[tuple[Dependant, list[Any]]]:
     """Yield each kind of dependant that has rows whose basis does not hold, with those rows of the whole district."""
     for dependant in DEPENDANTS.values():
-        if rows := list(dict.fromkeys(dependant.find(Q()))):
+        if dependant.finds_only_faults and (rows := list(dict.fromkeys(dependant.find(Q())))):
             yield dependant, rows
 
 

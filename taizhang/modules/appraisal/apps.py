@@ -16,11 +16,8 @@ class AppraisalConfig(AppConfig):
         register_result(duty_results.build_source())
 
     def provide_receivers(self) -> None:
-        """Connect the signal receivers."""
-        from taizhang.domain.records.signals import validity_changed
-        from taizhang.modules.appraisal import duty_results
-
-        validity_changed.connect(duty_results.update_duties_of_record)
+        """Declare what appraisals are built on."""
+        from taizhang.modules.appraisal import dependants  # noqa: F401
 
     def provide_chapters(self) -> None:
         """Add the appraisal to the work book."""

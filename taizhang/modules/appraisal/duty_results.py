@@ -1,7 +1,6 @@
 """Make the duty to appraise members count as met only once the grades are announced."""
 
 from datetime import date
-from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
@@ -10,7 +9,6 @@ from taizhang.core.days import end_of_day
 from taizhang.domain.duties.models import Duty, Standard
 from taizhang.domain.duties.results import ResultSource
 from taizhang.domain.records.actions.results import follow_results
-from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import has_state
 from taizhang.kernel.errors import N_
 from taizhang.kernel.workflow import State
@@ -41,15 +39,6 @@ def update_appraisal_duties(appraisal: Appraisal, by: Actor) -> None:
     """
     duties = Duty.objects.filter(build_source().applies, organization=appraisal.organization_id)
     follow_results(duties.filter(Q(first_on__year=appraisal.year) | Q(claims__activity=appraisal.activity_id)), by)
-
-
-def update_duties_of_record(activity: Activity, by: Actor, **_signal: Any) -> None:
-    """Update the appraisal duties that depend on the grades announced for the gathering `activity`.
-
-    The grades count only while the gathering's record is not withdrawn.
-    """
-    for appraisal in Appraisal.objects.filter(activity=activity).exclude(announced_at=None):
-        update_appraisal_duties(appraisal, by)
 
 
 def _is_announced(on: date | None) -> Q:

@@ -5,7 +5,6 @@ from types import SimpleNamespace
 
 import pytest
 
-from taizhang.core.actions import action
 from taizhang.domain.access.models import Account
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
@@ -16,11 +15,12 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal import book_chapter
 from taizhang.modules.appraisal.actions import sheets
-from taizhang.modules.appraisal.duty_results import build_source, update_duties_of_record
+from taizhang.modules.appraisal.duty_results import build_source
 from taizhang.modules.appraisal.lists import build_appraisal_listing
 from taizhang.modules.appraisal.models import Appraisal
 from tests.modules.appraisal.appraised_branches import Branches, with_shown_scores
 from tests.modules.attempts import local_time
+from tests.support.dependants import without_dependant
 from tests.support.factories.appraisal import DECEMBER, YEAR, appraisal, fill_in
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import MOMENT, actor, district, gathering
@@ -69,7 +69,8 @@ def test_a_duty_has_its_result_from_the_announcement_of_its_own_branch_and_year_
     assert list_with_result() == []
     announce(sheet)
     assert [list_with_result(date(2018, 12, day)) for day in (16, 17)] == [[], ["HJ1"]]
-    withdraw_record(activity=sheet.activity, because="录错了", by=actor(town.secretary, DECEMBER))
+    with without_dependant("appraisal.graded"):  # Earlier versions allowed this.
+        withdraw_record(activity=sheet.activity, because="录错了", by=actor(town.secretary, DECEMBER))
     assert list_with_result() == []
 
 
@@ -86,7 +87,6 @@ def test_a_duty_that_an_earlier_version_met_without_grades_stays_met():
     Appraisal.objects.update(announced_at=None)
 
     announce(other_sheet)
-    action(update_duties_of_record)(sheet.activity, SEED.later(DECEMBER))
     assert list_branches(Duty.objects.met()) == ["HJ1", "HJ2"]
 
 

@@ -25,6 +25,7 @@ from taizhang.modules.appraisal.models import Appraisal, AppraisalLine
 from taizhang.modules.appraisal.rules import count_quota, list_years
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets
 from tests.modules.attempts import ACCEPTED, attempt
+from tests.support.dependants import without_dependant
 from tests.support.factories import orgs
 from tests.support.factories.appraisal import DECEMBER, YEAR
 from tests.support.factories.orgs import SEED
@@ -116,7 +117,8 @@ def test_a_branch_is_appraised_once_for_each_year_and_at_each_gathering(branches
 
 def test_the_grades_of_a_withdrawn_record_count_nowhere(branches):
     sheets.announce_grades(appraisal=branches.sheet, by=SEED)
-    withdraw_record(activity=branches.sheet.activity, because="录错了", by=actor(branches.town.secretary))
+    with without_dependant("appraisal.graded"):  # Earlier versions allowed this.
+        withdraw_record(activity=branches.sheet.activity, because="录错了", by=actor(branches.town.secretary))
     assert list(Appraisal.objects.active()) == [branches.other_sheet]
     assert not AppraisalLine.objects.announced().exists()
     assert attempt(sheets.open_appraisal, activity=branches.sheet.activity, year=2017, by=SEED) == "appraisal.gathering"

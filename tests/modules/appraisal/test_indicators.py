@@ -16,6 +16,7 @@ from tests.modules import indicator_steps
 from tests.modules.appraisal.appraised_branches import ABSENT, with_open_sheets
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.indicator_steps import NO_DATA, find_access, lock, read
+from tests.support.dependants import without_dependant
 from tests.support.scenarios.district import actor, browser_of
 
 NAMES = "participants graded graded+excellent rate branches"
@@ -43,7 +44,8 @@ def test_grades_are_a_share_of_those_graded_on_the_page_too(branches):
 def test_a_sheet_that_is_not_announced_or_was_withdrawn_tells_nothing(branches):
     town = branches.town
     assert count(town.second) == [*[NO_DATA] * 4, "0"]
-    withdraw_record(activity=branches.sheet.activity, by=actor(town.secretary))
+    with without_dependant("appraisal.graded"):  # Earlier versions allowed this.
+        withdraw_record(activity=branches.sheet.activity, by=actor(town.secretary))
     assert count(town.first) == [*[NO_DATA] * 4, "0"]
 
 

@@ -26,6 +26,7 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions.sheets import announce_grades
 from tests.domain.assessments import reviewed
 from tests.domain.reports.texts import list_texts
+from tests.support.dependants import without_dependant
 from tests.support.factories import appraisal, duties
 from tests.support.factories.reports import hand
 from tests.support.scenarios.district import actor, browser_of, district, gathering
@@ -122,13 +123,15 @@ def test_withdrawn_grades_reopen_the_duty_unless_it_is_locked(december):
     graded = submit(december, "L07")
     announce(december, graded)
     other = approve(december, submit(december, "L07", title="民主评议党员大会"))
-    withdraw_record(activity=graded, by=actor(december.secretary, LATER))
+    with without_dependant("appraisal.graded"):  # Earlier versions allowed this.
+        withdraw_record(activity=graded, by=actor(december.secretary, LATER))
     assert not is_met(other)
     submit(december, "L07", id=graded.pk, at=LATER)
     assert is_met(other)
     by = hand(at=datetime(2019, 2, 1, tzinfo=UTC))
     seal_duties(office=december.district, period=YEAR, label="考核", source_id=uuid7(), judged=JudgedScope(), by=by)
-    withdraw_record(activity=graded, by=actor(december.secretary, by.at))
+    with without_dependant("appraisal.graded"):  # Earlier versions allowed this.
+        withdraw_record(activity=graded, by=actor(december.secretary, by.at))
     assert is_met(other)
 
 

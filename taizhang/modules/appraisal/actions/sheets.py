@@ -1,6 +1,6 @@
 """Open the sheet of an appraisal, fill it in, announce its grades and correct them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Annotated
 from uuid import UUID
@@ -16,8 +16,10 @@ from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import Membership, Organization
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.records.attendance import load_full_roll
-from taizhang.domain.records.models import Activity, Presence, RollKind
+from taizhang.domain.records.models import ACTIVE_STATES, Activity, Presence, RollKind
+from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.workflow import State
 from taizhang.modules.appraisal.duty_results import update_appraisal_duties
 from taizhang.modules.appraisal.models import (
     LONGEST_COMMENT,
@@ -94,6 +96,7 @@ def announce_grades(*, appraisal: Appraisal, by: Actor) -> Appraisal:
     if current and current.announced_at:
         return current
     appraisal = lock_sheet(appraisal)
+    _lock_record(appraisal.activity, (*ACTIVE_STATES, State.RETURNED))
     lines = list(appraisal.lines.on_roll())
     if appraisal.ballot and appraisal.ballot.stage != BallotStage.CLOSED:
         raise Refused(
@@ -181,25 +184,30 @@ def lock_sheet(appraisal: Appraisal) -> Appraisal:
 
 
 def _require_appraisal(activity: Activity, year: int) -> None:
-    if not (is_appraisal(activity) and Activity.objects.active().filter(pk=activity.pk).exists()):
-        raise Refused(
-            N_("This gathering has not been submitted as an appraisal of members."),
-            N_("Choose that requirement in its record and submit it."),
-            code="appraisal.gathering",
-        )
+    _lock_record(activity, ACTIVE_STATES)
     if year not in list_years(activity.held_on):
         raise Refused(
             N_("An appraisal is for the year in which it is held, or for the year before."),
             N_("Choose from the list."),
             code="appraisal.year",
         )
-    others = Appraisal.objects.active().filter(organization=activity.organization_id)
-    if other := (others.filter(year=year) | others.filter(activity=activity)).first():
+    if other := Appraisal.objects.filter(activity=activity).first():
         raise Refused(
             N_("The branch already has an appraisal for {year}."),
             N_("Open it from the list. A member who was appraised later is added there by a correction."),
             code="appraisal.twice",
             year=str(other.year),
+        )
+
+
+def _lock_record(activity: Activity, states: Collection[State]) -> None:
+    """Keep a gathering's record from being withdrawn meanwhile. Refuse unless it is an appraisal in one of `states`."""
+    submission = Submission.objects.select_for_update(no_key=True).get(pk=activity.submission_id)
+    if not is_appraisal(activity) or submission.state not in states:
+        raise Refused(
+            N_("This gathering has not been submitted as an appraisal of members."),
+            N_("Choose that requirement in its record and submit it."),
+            code="appraisal.gathering",
         )
 
 

@@ -1,0 +1,103 @@
+"""Announced grades hold their record, a branch has one appraisal a year, and members' scores hold their scheme."""
+
+from collections.abc import Sequence
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from taizhang.core.actor import Actor
+from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
+from taizhang.domain.assessments.models import SchemeVersion, SchemeWithdrawal
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.errors import N_
+from taizhang.kernel.workflow import State
+from taizhang.modules.appraisal.duty_results import update_appraisal_duties
+from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, ScoreRound
+
+WITHDRAWN = Basis(Activity, "activity", verbs=["records.withdraw"])
+SUBMITTED_AGAIN = Basis(Activity, "activity", verbs=["records.revise"])
+
+
+def find_grades_without_record(among: Q) -> QuerySet[Appraisal]:
+    """Find the appraisals whose announced grades have vanished, because their gathering's record is withdrawn.
+
+    One is left out if other grades are announced for that year, so that a branch which earlier versions allowed to
+    announce twice can withdraw one of the two.
+    """
+    has_grades = Exists(AppraisalLine.objects.filter(appraisal=OuterRef("pk")).exclude(grade=""))
+    is_replaced = Exists(_select_same_year(Appraisal.objects.active().exclude(announced_at=None)))
+    return _find_announced(among).filter(has_grades, ~is_replaced, activity__submission__state=State.WITHDRAWN)
+
+
+def find_rivals(among: Q) -> QuerySet[Appraisal]:
+    """Find the other appraisals of the same branch and year as those that match `among`."""
+    return Appraisal.objects.active().filter(Exists(_select_same_year(Appraisal.objects.active().filter(among))))
+
+
+def find_scores_without_scheme(among: Q) -> QuerySet[ScoreRound]:
+    """Find the scores that were shown to members under a version of the scheme that is withdrawn."""
+    return ScoreRound.objects.filter(among, scheme__in=SchemeWithdrawal.objects.values("version"))
+
+
+def _select_same_year(appraisals: QuerySet[Appraisal]) -> QuerySet[Appraisal]:
+    return appraisals.filter(organization=OuterRef("organization"), year=OuterRef("year")).exclude(pk=OuterRef("pk"))
+
+
+def _find_announced(among: Q) -> QuerySet[Appraisal]:
+    return Appraisal.objects.filter(among).exclude(announced_at=None)
+
+
+def _update_duties(appraisals: Sequence[Appraisal], by: Actor) -> None:
+    for appraisal in appraisals:
+        update_appraisal_duties(appraisal, by)
+
+
+def _build_address(appraisal: Appraisal) -> str:
+    return f"/appraisals/{appraisal.pk}/"
+
+
+declare(
+    Dependant(
+        code="appraisal.graded",
+        bases=[WITHDRAWN],
+        find=find_grades_without_record,
+        policy=Refuse(
+            N_("The record cannot be withdrawn, because announced grades rest on it: {rows}."),
+            N_("Revise the record instead. Announced grades change only by a correction."),
+        ),
+        address=_build_address,
+    )
+)
+declare(
+    Dependant(
+        code="appraisal.twice",
+        bases=[SUBMITTED_AGAIN, Basis(Appraisal, "pk", verbs=["appraisals.open", "appraisals.announce"])],
+        find=find_rivals,
+        policy=Refuse(
+            N_("The branch already has an appraisal for that year: {rows}."),
+            N_("Continue with that one. A member who was appraised later is added there by a correction."),
+        ),
+        address=_build_address,
+    )
+)
+declare(
+    Dependant(
+        code="appraisal.duties",
+        bases=[WITHDRAWN, SUBMITTED_AGAIN],
+        find=_find_announced,
+        policy=Follow(_update_duties),
+        finds_only_faults=False,
+    )
+)
+declare(
+    Dependant(
+        code="member-scores.scheme-in-use",
+        bases=[Basis(SchemeVersion, "scheme", verbs=["schemes.withdraw"])],
+        find=find_scores_without_scheme,
+        policy=Refuse(
+            N_("Members have been shown scores under this version: {rows}."),
+            N_("Ask those branches to withdraw the scores first, or publish a version for a later period."),
+        ),
+        address=lambda scores: f"/appraisals/scores/{scores.organization.code}/?period={scores.period}",
+        label=lambda scores: f"{scores.organization.code} {scores}",
+    )
+)
