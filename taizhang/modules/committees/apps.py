@@ -10,8 +10,8 @@ class CommitteesConfig(AppConfig):
     label = "committees"
 
     def provide_receivers(self) -> None:
-        """Connect the signal receivers."""
-        from taizhang.modules.committees import receivers  # noqa: F401
+        """Connect the signal receivers, and declare what decisions are built on."""
+        from taizhang.modules.committees import dependants, receivers  # noqa: F401
 
     def provide_scheduled_steps(self) -> None:
         """Declare that this module lists planned meetings on the to-do page."""

@@ -1,18 +1,15 @@
-"""Signal receivers that number committee meetings, and report a meeting's open decisions before it is removed."""
+"""Signal receivers that number committee meetings."""
 
 from collections.abc import Sequence
-from functools import partial
 from typing import Any
 
 from django.dispatch import receiver
 
 from taizhang.core.actor import Actor
-from taizhang.domain.registers.entries.dependants import Dependant
 from taizhang.domain.registers.models import Correction, Entry
-from taizhang.domain.registers.signals import dependants_wanted, entries_changed, entries_corrected, entry_restored
-from taizhang.modules.committees.actions import number_meetings, withdraw_resolution
-from taizhang.modules.committees.models import Resolution
-from taizhang.modules.committees.queries import HELD, REGISTER, SERIES
+from taizhang.domain.registers.signals import entries_changed, entries_corrected, entry_restored
+from taizhang.modules.committees.actions import number_meetings
+from taizhang.modules.committees.queries import REGISTER, SERIES
 
 
 @receiver(entries_changed, dispatch_uid="taizhang.numbers-of-changed-meetings")
@@ -31,15 +28,6 @@ def number_corrected(*, corrections: Sequence[Correction], by: Actor, **_more: A
 def number_restored(*, entry: Entry, by: Actor, **_more: Any) -> None:
     """Number a restored meeting again, because another may have taken its number in the meantime."""
     _number([entry], by)
-
-
-@receiver(dependants_wanted, dispatch_uid="taizhang.open-decisions-of-meeting")
-def list_open_decisions(*, entry: Entry, **_more: Any) -> list[Dependant]:
-    """List the unfinished decisions of a committee meeting, as dependants of its register entry."""
-    if entry.register_code != REGISTER:
-        return []
-    resolutions = Resolution.objects.filter(entry=entry, duty__waiver=None, duty__fulfilment=None).order_by("pk")
-    return [Dependant(row.text, HELD, partial(withdraw_resolution, resolution=row)) for row in resolutions]
 
 
 def _number(entries: Sequence[Entry], by: Actor) -> None:

@@ -30,18 +30,20 @@ def test_a_meeting_that_is_put_off_leaves_no_gap_and_takes_no_number_twice(town)
         hold_meeting(meeting=of_another_year, on=SEED.on, by=SEED)
 
 
-def test_undoing_a_meeting_names_its_open_decisions_and_removing_it_withdraws_them(town):
-    resolution = committees.resolution(committees.held(town.street))
+@pytest.mark.parametrize("route", ["registers:undoing", "registers:removal"])
+def test_undoing_or_removing_a_meeting_asks_once_and_withdraws_its_open_decisions(town, route):
+    resolution, _other = (committees.resolution(committees.held(town.street)) for _meeting in range(2))
     meeting = resolution.entry
     client = browser_of(town.street_officer)
-    for route, key in (("registers:undoing", meeting.steps_taken.get().pk), ("registers:removal", meeting.pk)):
-        address = reverse(route, args=[key])
-        question = client.post(address, {"because": "登记有误"})
-        assert (question.status_code, resolution.text in question.text) == (422, True)
-        assert not Waiver.objects.filter(duty=resolution.duty).exists()
-        token = html.fromstring(question.text).xpath("//*[@name='confirmed_doubts']/@value")
-        assert client.post(address, {"because": "登记有误", "confirmed_doubts": token}).status_code == 303
-    assert Waiver.objects.get(duty=resolution.duty).because == "登记有误"
+    address = reverse(route, args=[meeting.pk if route == "registers:removal" else meeting.steps_taken.get().pk])
+    question = client.post(address, {"because": "登记有误"})
+    page = html.fromstring(question.text)
+    assert (question.status_code, resolution.text in question.text) == (422, True)
+    assert page.xpath("//form//*[@role='status']//a/@href") == [reverse("committees:resolution", args=[resolution.pk])]
+    assert not Waiver.objects.exists()
+    token = page.xpath("//*[@name='confirmed_doubts']/@value")
+    assert client.post(address, {"because": "登记有误", "confirmed_doubts": token}).status_code == 303
+    assert list(Waiver.objects.values_list("duty", "because")) == [(resolution.duty_id, "登记有误")]
 
 
 def test_what_is_open_is_carried_onto_later_agendas_of_its_series_until_it_is_done_or_withdrawn(town):
@@ -79,7 +81,7 @@ def test_bad_input_is_refused(town):
 
 def test_decisions_are_withdrawn_with_the_step_of_their_meeting_or_after_its_removal(town):
     resolution, other = (committees.resolution(committees.held(town.street)) for _meeting in range(2))
-    undo_step(step=resolution.entry.steps_taken.get(), because="没有召开", with_dependants=True, by=SEED)
+    undo_step(step=resolution.entry.steps_taken.get(), because="没有召开", by=SEED)
     assert list(Waiver.objects.values_list("duty", "because")) == [(resolution.duty_id, "没有召开")]
 
     Entry.objects.update(removed_at=SEED.at)  # An earlier release left the decisions open.
