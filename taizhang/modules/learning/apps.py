@@ -9,8 +9,8 @@ class LearningConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def provide_receivers(self) -> None:
-        """Connect the signal receivers."""
-        from taizhang.modules.learning import receivers  # noqa: F401
+        """Connect the signal receivers, and declare what courses are built on."""
+        from taizhang.modules.learning import dependants, receivers  # noqa: F401
 
     def provide_facts(self) -> None:
         """Register course attendance as evidence that can meet duties."""

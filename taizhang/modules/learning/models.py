@@ -13,6 +13,7 @@ from django_stubs_ext import WithAnnotations
 
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
+from taizhang.domain.registers.models import LogRow
 from taizhang.modules.learning.calculation import Lesson
 
 PlacedCourse: TypeAlias = "WithAnnotations[Course, PlaceColumns]"
@@ -88,6 +89,16 @@ class Session(TimedModel):
 
     def __str__(self) -> str:
         return f"{self.held_on} {self.starts_at:%H:%M}"
+
+    def find_current_row(self) -> LogRow | None:
+        """Return the `LogRow` that records the session in the register of trainings, or None.
+
+        If the original row was corrected, the row that replaced it is returned.
+        """
+        row = self.log_row
+        while row is not None and row.removed_at is not None:
+            row = LogRow.objects.filter(replaces=row, removes=False, confirmed=True).first()
+        return row
 
 
 class ShareQuerySet(PlacedQuerySet[PlacedShare]):

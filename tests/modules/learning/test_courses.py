@@ -9,6 +9,8 @@ import pytest
 from django.db import connection
 
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.registers.actions.entries.entries import remove_entry
+from taizhang.domain.registers.actions.logs.rows import remove_log_row
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from taizhang.modules.learning.actions.courses import cancel_course, change_course, offer_course, share_places
@@ -120,6 +122,8 @@ def test_rolls_write_the_registers_log_and_the_last_closes_the_entry(town):
     take_roll(session=first, present=people, by=by)
     assert Entry.objects.get(pk=course.entry_id).step == "planned"
     assert refusal(cancel_course, course=course, reason="改期", by=by) == "learning.begun"
+    assert refusal(remove_entry, entry=course.entry, because="重复登记", by=by) == "learning.begun"
+    assert refusal(remove_log_row, row=planned.log_rows.get(), because="重复登记", by=by) == "learning.begun"
     assert refusal(withdraw_invitation, invitation=invitation, by=by) == "learning.attended"
     assert refusal(remove_session, session=first, by=by) == "learning.session-needed"
     remove_session(session=later, by=by)
@@ -138,6 +142,9 @@ def test_rolls_write_the_registers_log_and_the_last_closes_the_entry(town):
         refusal(answer_invitation, invitation=invitation, answer=Answer.DECLINED, by=actor(town.member))
         == "learning.over"
     )
+    take_roll(session=first, present=[], by=by)
+    remove_entry(entry=entry, because="没有举办", by=by)
+    assert Notice.objects.filter(kind="course-cancelled").count() == len(people)
 
 
 def test_a_course_needs_the_register_and_its_cancellation_reaches_those_expected(town):

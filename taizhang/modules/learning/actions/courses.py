@@ -12,7 +12,7 @@ from taizhang.core.doubts import report_doubts
 from taizhang.core.repetition import build_saved_refusal, read_fields, require_same
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
+from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.registers.actions.entries.entries import (
@@ -113,17 +113,9 @@ def change_course(*, course: Course, entry: CourseEntry, by: Actor) -> None:
 
 @action
 def cancel_course(*, course: Course, reason: str, by: Actor) -> None:
-    """Cancel a course that has not begun, by taking its entry out of the register."""
+    """Cancel a course that nobody has attended, by taking its entry out of the register."""
     course = lock_course(course)
-    if course.sessions.exclude(log_row=None).exists():
-        raise Refused(
-            N_("Attendance has been taken, and members have their hours from it."),
-            N_("Remove the sessions that will not be held instead."),
-            code="learning.begun",
-        )
     remove_entry(entry=course.entry, because=reason, by=by)
-    withdraw_notices(kind=Kind.COURSE_INVITATION, about_ids=[course.pk])
-    notify_expected(course, Kind.COURSE_CANCELLED, by)
     note(Note("courses.cancel", course, by, details={"because": reason.strip()}))
 
 

@@ -21,7 +21,6 @@ from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.actions.facts import follow_facts
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, correct_log_row, remove_log_row
 from taizhang.domain.registers.actions.steps.steps import take_step
-from taizhang.domain.registers.models import LogRow
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.learning.actions.courses import HELD, LOG, lock_course, notify_expected
 from taizhang.modules.learning.calculation import HoursNorm, credit_minutes, to_hours
@@ -62,7 +61,7 @@ def remove_session(*, session: Session, by: Actor) -> None:
             N_("Correct its attendance or add the right session first, or cancel the course."),
             code="learning.session-needed",
         )
-    if (row := _find_current_row(session)) is not None:
+    if (row := session.find_current_row()) is not None:
         remove_log_row(row=row, because=in_site_language(N_("The attendance was corrected.")), by=by)
     if session.held_on >= by.on:
         notify_expected(course, Kind.COURSE_CHANGED, by)
@@ -139,7 +138,7 @@ def _write_log_row(course: Course, session: Session, people: int, by: Actor) -> 
     hours = to_hours(credit_minutes([session.lesson])[0], rule.norm if rule else HoursNorm(0, 0))
     fields = course.entry.register.definition.logs[LOG].fields
     values = {code: value for code, value in {"people": people, "hours": hours}.items() if code in fields}
-    row = _find_current_row(session)
+    row = session.find_current_row()
     row_input = LogInput(session.held_on, values)
     if row is None:
         [row] = add_log_rows(entry=course.entry, log=LOG, rows=[row_input], by=by)
@@ -151,17 +150,6 @@ def _write_log_row(course: Course, session: Session, people: int, by: Actor) -> 
         session.recorded_at = by.at
     session.log_row = row
     session.save(update_fields=["log_row", "recorded_at"])
-
-
-def _find_current_row(session: Session) -> LogRow | None:
-    """Return the `LogRow` that records a course session in the register of trainings, or None.
-
-    If the original row was corrected, the row that replaced it is returned.
-    """
-    row = session.log_row
-    while row is not None and row.removed_at is not None:
-        row = LogRow.objects.filter(replaces=row, removes=False, confirmed=True).first()
-    return row
 
 
 def _close_if_held(course: Course, by: Actor) -> None:
