@@ -37,8 +37,8 @@ class ElectionsConfig(AppConfig):
         register_watch(watch.build_watch())
 
     def provide_receivers(self) -> None:
-        """Connect the signal receivers."""
+        """Connect the signal receivers, and declare what elections are built on."""
         from taizhang.domain.orgs.terms import election_day_changed
-        from taizhang.modules.elections import duty_results
+        from taizhang.modules.elections import dependants, duty_results  # noqa: F401
 
         election_day_changed.connect(duty_results.update_election_duties)

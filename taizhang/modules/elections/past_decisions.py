@@ -1,13 +1,16 @@
 """List the user's past decisions on election results on the to-do page."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.models import AuditEntry
+from taizhang.core.reasons import REVIEW_REASON
 from taizhang.domain.access.roles import Permission
+from taizhang.modules.elections.lookups import REVIEW
 from taizhang.modules.elections.models import Election
 from taizhang.web.past_decisions import (
     APPROVED,
@@ -15,28 +18,33 @@ from taizhang.web.past_decisions import (
     Matter,
     Outcome,
     PastKind,
+    UndoLink,
     is_about,
     load_subjects,
     register_past_kind,
 )
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.pages import PageRequest, within_or_past
+from taizhang.web.ui.pages import PageRequest, within, within_or_past
+
+CONFIRMATION = "elections.confirm"
 
 
 def register() -> None:
-    """Register confirmed and returned election results as a kind of past decision.
-
-    A confirmation is revoked only on the election's page, which explains the effect on the posts.
-    """
-    outcomes = {"elections.confirm": Outcome(APPROVED, "elections.revoke"), "elections.return": Outcome(SENT_BACK)}
-    register_past_kind("elections", PastKind(outcomes, _select, _describe))
+    """Register confirmed and returned election results as a kind of past decision."""
+    outcomes = {CONFIRMATION: Outcome(APPROVED, "elections.revoke"), "elections.return": Outcome(SENT_BACK)}
+    register_past_kind("elections", PastKind(outcomes, _select, _describe, decides_records=True))
 
 
 def _select(request: PageRequest) -> Q:
     return is_about(within_or_past(request, Election.objects.placed(F("held_on")), Permission.RECORDS_VIEW))
 
 
-def _describe(_request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:
-    for _entry, election in load_subjects(Election.objects.all(), entries):
+def _describe(request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:
+    is_reviewable = Exists(within(request, Election.objects.filter(pk=OuterRef("pk")), REVIEW))
+    for entry, election in load_subjects(Election.objects.annotate(is_reviewable=is_reviewable), entries):
         name = gettext("Result of the election of {day}").format(day=format_day(election.held_on, "short"))
-        yield Matter(name, reverse("elections:election", args=[election.pk]), election.organization_id)
+        matter = Matter(name, reverse("elections:election", args=[election.pk]), election.organization_id)
+        if entry.verb == CONFIRMATION and election.is_reviewable:
+            revocation = reverse("elections:revocation", args=[election.pk])
+            matter = replace(matter, undoing=UndoLink(revocation, REVIEW_REASON))
+        yield matter

@@ -16,14 +16,16 @@ from taizhang.domain.orgs.actions.posts import appoint_person, end_post
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Person, Post
 from taizhang.domain.records.actions.evidence import store_evidence
-from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from taizhang.modules.elections.actions import confirmation, preparation, voting
 from taizhang.modules.elections.members import find_committee_posts
+from taizhang.web.inbox.done import list_past_decisions
 from tests.domain.records.helpers import store_seal
 from tests.domain.refusals import refused
+from tests.modules.attempts import request_of
 from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene, find_refusal
 from tests.support.factories import access
@@ -117,6 +119,21 @@ def test_a_result_cannot_be_withdrawn_once_its_record_is_approved():
     approve_records(submission_ids=[scene.held.now.election.activity.submission_id], by=scene.officer())
     with refused("elections.approved"):
         scene.held.do(confirmation.withdraw_election)
+
+
+def test_a_confirmation_is_one_past_decision_whose_one_undoing_gives_the_posts_back(settings):
+    scene = stages.confirmed()
+    settings.TODAY = CONFIRMED_ON
+    election = scene.held.now.election
+    with refused("elections.confirmed"):
+        undo_approvals(submission_ids=[election.activity.submission_id], because="有误", by=scene.officer())
+
+    [decision] = list_past_decisions(request_of(scene.town.street_officer, scene.officer().at))
+    assert decision.undoing.url == reverse("elections:revocation", args=[election.pk])
+    browser_of(scene.town.street_officer).post(decision.undoing.url, {"because": "有误"})
+    election = scene.held.now.election
+    assert (election.confirmed_on, election.activity.submission.state) == (None, "submitted")
+    assert list_past_decisions(request_of(scene.town.street_officer, scene.officer().at)) == []
 
 
 def test_cancelling_a_returned_election_withdraws_its_record():

@@ -49,6 +49,7 @@ from taizhang.domain.records.attendance import load_full_roll
 from taizhang.domain.records.entry import Absence, RecordEntry
 from taizhang.domain.records.models import Activity, Evidence, Presence
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
+from taizhang.domain.reviews.models import Submission
 from taizhang.domain.reviews.rules import check_reason
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -117,7 +118,8 @@ def confirm_election(*, election: Election, seen: str = "", by: Actor) -> None:
     organization = Organization.objects.select_for_update().get(pk=election.organization_id)
     proceedings = lock_election(election, [ElectionStage.SUBMITTED])
     election = proceedings.election
-    submission = _get_record(proceedings).submission
+    # The record may be approved already, and that approval must not be revoked meanwhile.
+    submission = Submission.objects.select_for_update().get(pk=_get_record(proceedings).submission_id)
     holders = _require_holders(proceedings, by.on)
     _require_confirmable(proceedings, seen, by)
     refuse_superseded(election, organization)
