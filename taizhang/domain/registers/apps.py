@@ -9,8 +9,8 @@ class RegistersConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def provide_receivers(self) -> None:
-        """Connect the signal receivers."""
-        from taizhang.domain.registers import receivers  # noqa: F401
+        """Connect the signal receivers, and declare what steps are built on."""
+        from taizhang.domain.registers import dependants, receivers  # noqa: F401
 
     def provide_report_fields(self) -> None:
         """Add registers to the fields of reports."""

@@ -28,6 +28,8 @@ steps:
   resolved:
     label: {zh: 决议}
     meeting: {vote: true, quorum: {num: 2, den: 3, op: ">="}, passing: {num: 1, den: 2, op: ">", of: present}}
+lights:
+  red: {if: budget > 100000000}
 papers:
   resolution:
     title: {zh: 审议结果}

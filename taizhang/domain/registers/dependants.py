@@ -1,0 +1,34 @@
+"""A step whose meeting's record has changed is marked, because others may have confirmed it or built on it."""
+
+from collections.abc import Sequence
+
+from django.db.models import Q, QuerySet
+
+from taizhang.core.actor import Actor
+from taizhang.core.dependants import Basis, Dependant, Follow, declare
+from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
+from taizhang.domain.registers.models import StepTaken
+
+# After an action with one of these verbs, a gathering's record may no longer support the step that cites it.
+RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall")
+
+
+def _find_citing_steps(among: Q) -> QuerySet[StepTaken]:
+    return StepTaken.objects.active().filter(among).select_related("meeting")
+
+
+def _compare(steps: Sequence[StepTaken], by: Actor) -> None:
+    record_ids = {step.meeting.record_id for step in steps if step.meeting and step.meeting.record_id}
+    compare_steps_with_records(record_ids, by)
+
+
+declare(
+    Dependant(
+        code="registers.meeting.changed",
+        bases=[Basis(Activity, "meeting__record_id", verbs=RECORD_VERBS)],
+        find=_find_citing_steps,
+        policy=Follow(_compare),
+        finds_only_faults=False,
+    )
+)
