@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
-from django.db.models import OuterRef, Q, Subquery
+from django.db.models import Exists, OuterRef, Q, Subquery
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
@@ -25,6 +25,7 @@ from taizhang.domain.reviews.objections import IS_ANSWERED_BY_ANOTHER, BaseObjec
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
+from taizhang.kernel.workflow import State
 
 LOOK_AHEAD = timedelta(days=120)  # This is longer than thirty working days, even with every holiday in between.
 PlacedCase: TypeAlias = "WithAnnotations[Case, CaseColumns]"
@@ -301,8 +302,9 @@ class ReadingQuerySet(models.QuerySet["Reading"]):
         return self.filter(declined_at__isnull=True)
 
     def waiting(self) -> Self:
-        """Filter the peer reviews that have yet to be done."""
-        return self.active().filter(read_at__isnull=True)
+        """Filter the peer reviews that have yet to be done, unless their record is withdrawn."""
+        withdrawn = Sample.objects.filter(pk=OuterRef("sample"), activity__submission__state=State.WITHDRAWN)
+        return self.active().filter(~Exists(withdrawn), read_at__isnull=True)
 
     def done(self) -> Self:
         """Filter the peer reviews that have been completed."""

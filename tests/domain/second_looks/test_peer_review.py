@@ -13,7 +13,8 @@ from taizhang.domain.cases.models import Reading, Sample, SampleDraw
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.actions.records import withdraw_record
+from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.second_looks.actions.peer_review import ReadingEntry, decline_reading, draw_samples, store_reading
 from taizhang.domain.second_looks.anonymity import anonymize_record
@@ -147,6 +148,15 @@ def test_a_declined_record_is_drawn_for_the_next_peer(cast):
     assert not Reading.objects.waiting().exists()
     assert Sample.objects.count() == 1
     assert not Reading.objects.active().exists() and not Reading.objects.done().exists()
+
+
+def test_nobody_has_to_read_a_record_that_is_withdrawn(cast):
+    held(cast)
+    reading = drawn(cast).readings.get()
+    assert list(Reading.objects.waiting()) == [reading]
+    undo_approvals(submission_ids=[reading.sample.activity.submission_id], because="重复", by=SEED.later(AT))
+    withdraw_record(activity=reading.sample.activity, by=actor(cast.secretary, AT))
+    assert not Reading.objects.waiting().exists()
 
 
 def test_a_reading_is_given_once_by_its_own_peer_and_scores_nobody(cast):
