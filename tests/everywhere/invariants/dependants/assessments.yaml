@@ -1,0 +1,8 @@
+- references: [assessments.PanelSeat.meeting, assessments.ReviewReport.meeting]
+  reason: These are the content of the meeting, which can be called off only before its votes are counted.
+- references: [assessments.SchemeWithdrawal.version]
+  reason: This is the withdrawal itself.
+- references: [assessments.SchemeDraft.base]
+  reason: A draft holds its own content, and counts for nothing until it is published.
+- references: [assessments.Assessment.scheme]
+  open: may_withdraw looks for assessments only if the version was published for past periods.

@@ -1,0 +1,2 @@
+- references: [learning.Course.entry, learning.Session.log_row]
+  declared: [learning.begun, learning.cancelled]
