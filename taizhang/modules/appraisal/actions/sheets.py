@@ -33,6 +33,7 @@ from taizhang.modules.appraisal.rules import count_quota, is_appraisal, list_yea
 
 OWN_PAGE = "/me/appraisal/"
 NOT_MEMBERS = ("suspended", "expelled")  # These people are on the roll but are not appraised.
+NOT_WITHDRAWN = (*ACTIVE_STATES, State.RETURNED)
 MOST_NAMED = 5  # The most names listed in a refusal.
 
 
@@ -96,7 +97,7 @@ def announce_grades(*, appraisal: Appraisal, by: Actor) -> Appraisal:
     if current and current.announced_at:
         return current
     appraisal = lock_sheet(appraisal)
-    _lock_record(appraisal.activity, (*ACTIVE_STATES, State.RETURNED))
+    _lock_record(appraisal.activity, NOT_WITHDRAWN)
     lines = list(appraisal.lines.on_roll())
     if appraisal.ballot and appraisal.ballot.stage != BallotStage.CLOSED:
         raise Refused(
