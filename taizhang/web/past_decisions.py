@@ -66,6 +66,7 @@ class PastKind:
     outcomes: Mapping[str, Outcome]
     select: Callable[[PageRequest], Q]
     describe: Callable[[PageRequest, Sequence[AuditEntry]], Iterable[Matter]]
+    decides_records: bool = False  # Whether a decision also approves or returns records, which are then not listed.
 
 
 def register_past_kind(code: str, kind: PastKind) -> None:

@@ -23,12 +23,8 @@ from taizhang.domain.procedures.roster.actions.entries import (
 from taizhang.domain.procedures.transfers.actions.roster_transfers import reconcile_transfers, restore_refusals
 from taizhang.domain.registers.actions.effects.facts import update_fact_duties
 from taizhang.domain.registers.actions.effects.turns import update_changed_turns
-from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
 from taizhang.domain.registers.actions.upkeep import update_all_turns, update_turns_for_day, update_turns_for_tree
 from taizhang.domain.registers.models import Register
-
-# After an action with one of these verbs, a gathering's record may no longer support the step that cites it.
-RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall")
 
 
 @receiver(action_finishing, dispatch_uid="taizhang.procedures-after-an-action")
@@ -108,7 +104,3 @@ def _update_in_order(changes: Changes, notes: list[Note]) -> None:
     # one is refused here if the roster has just closed it, or its rival, as a duplicate.
     with consequences(changes, notes):
         mirror_details(changed)
-
-    # Meetings only send notices, which go to those who keep the entries in the end.
-    if records := {note.subject.pk for note in changed.notes if note.subject and note.verb in RECORD_VERBS}:
-        compare_steps_with_records(records, changed.by)

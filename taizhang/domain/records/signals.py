@@ -2,7 +2,5 @@
 
 from taizhang.core.app_hooks import AppSignal
 
-# Sent with `activity` and `by` when a record is withdrawn, or submitted again after that.
-validity_changed = AppSignal()
 # Sent with `records` and `by` when a finding marks records as false, or no longer does.
 false_records_changed = AppSignal()

@@ -6,5 +6,3 @@ entries_changed = AppSignal()  # Sent with `entries`, which were added or whose 
 entries_corrected = AppSignal()  # Sent with `corrections`, one for each entry whose values changed, and the actor `by`.
 # Sent with the restored `entry`, `removed_at`, when it had been removed, and the actor `by`.
 entry_restored = AppSignal()
-# Sent with `entry`. Each receiver returns a list of the `Dependant`s that it has built on that entry.
-dependants_wanted = AppSignal()

@@ -63,8 +63,9 @@ def list_past_decisions(request: PageRequest) -> list[PastDecision]:
     load_extensions()
     end = end_of_day(request.on)
     own_entries = AuditEntry.objects.filter(actor_id=request.account.person_id, at__gte=end - RECENT, at__lt=end)
-    # A verdict on a batch is one decision, although it also approves records and accepts corrections.
-    verdict_moments = own_entries.filter(verb__in=BATCH_VERDICTS).values("at")
+    # A verdict on a batch or an election is one decision, although it also approves records or accepts corrections.
+    of_modules = [verb for kind in KINDS.values() if kind.decides_records for verb in kind.outcomes]
+    verdict_moments = own_entries.filter(verb__in=[*BATCH_VERDICTS, *of_modules]).values("at")
     own_entries = own_entries.exclude(verb__startswith="records.", at__in=verdict_moments)
     verbs = set(own_entries.order_by().values_list("verb", flat=True).distinct())
     kinds = [kind for kind in (*CORE_KINDS, *KINDS.values()) if verbs & kind.outcomes.keys()]

@@ -3,6 +3,7 @@
 They are cached for the process, or written in Python to avoid the cost of a Jinja macro.
 """
 
+import re
 from collections.abc import Callable, Container, Hashable
 from functools import lru_cache
 from typing import Any
@@ -23,6 +24,9 @@ SILENT_ICON = Markup('<svg class="tz-icon" aria-hidden="true"><use href="{}#{}">
 LABELLED_ICON = Markup('<svg class="tz-icon" role="img" aria-label="{}"><use href="{}#{}"></use></svg>')
 ROUNDED = Markup('<data value="{}" title="{}">{}</data>')
 ANY_KEY = str(UUID(int=0))  # A placeholder for the UUID in a cached URL.
+# An address of this site in brackets, as `Dependant.name_rows` writes it. It cannot begin with two slashes.
+BRACKETED_ADDRESS = re.compile(r" \((/[a-z][\w/.?=-]*)\)", re.ASCII)
+LINK = Markup(' (<a href="{}">{}</a>)')
 CACHED_TEXTS = 8192
 CACHED_FRAGMENTS = 2048
 PHONE_CLASSES = {"state": "tz-state-cell", "brief": "tz-brief-cell"}
@@ -77,6 +81,12 @@ def scaled_amount(value: Any, scale: Scale, unit: str) -> Markup:
     if value and not scale.round(value):
         return amount(value, unit)
     return _with_exact_value(value, unit, scale.format(value))
+
+
+def link_addresses(sentence: Any) -> Markup:
+    """Render a refusal or a question, in which each address in brackets becomes a link."""
+    html = BRACKETED_ADDRESS.sub(lambda match: LINK.format(match[1], gettext("Open")), str(escape(sentence)))
+    return Markup(html)  # noqa: S704  # all is escaped
 
 
 def once(macro: Callable[..., Markup], *args: Hashable) -> Markup:

@@ -62,6 +62,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "errors": list_errors,
     "days_in": format_days_in,
     "initials": initials,
+    "linked": markup.link_addresses,
     "mask": mask,
     "mask_numbers": mask_numbers,
     "moment": format_moment,

@@ -108,6 +108,7 @@ def list_refused(town: District) -> list[tuple[str, Case]]:
         ("periods.locked", call(tours.change_comments, tour=town.tour, comments="以强带弱")),
         ("periods.locked", call(tours.record_stop, stop=town.stop, entry=StopEntry(seen="阵地整洁"))),
         ("periods.locked", call(tours.withdraw_stop, stop=town.stop)),
+        ("learning.begun", call(remove_entry, entry=town.course.entry)),
         ("periods.locked", call(restore_entry, entry=town.removed_course.entry)),
     ]
 
@@ -176,7 +177,6 @@ def list_removals(town: District) -> list[Case]:
         call(remittances.reopen_remittance, remittance=town.remittances[2]),
         call(home_lessons.remove_home_lesson, lesson=town.lesson),
         call(sessions.remove_session, session=town.open_sessions[1]),
-        call(remove_entry, entry=town.course.entry),
         call(groups.dissolve_group, group=town.group),
         call(memberships.end_membership, person=town.asking, on=NEW_YEAR, ground=Ending.DIED),
         call(memberships.transfer_member, person=town.relieved, to=town.fourth, on=NEW_YEAR),

@@ -31,6 +31,7 @@ from taizhang.modules.learning.actions import courses, home_lessons, invitations
 from taizhang.modules.learning.entries import CourseEntry, HomeLessonEntry, SessionEntry
 from tests.modules.attempts import local_time
 from tests.modules.dues import steps as dues
+from tests.support.dependants import without_dependant
 from tests.support.factories import access, duties, inspections, orgs, registers, schemes
 from tests.support.snapshots import once_built
 
@@ -231,4 +232,5 @@ def _add_hours(town: District) -> None:
     )
     invitations.enrol_people(course=town.removed_course, people=[town.plain.pk], by=by)
     sessions.take_roll(session=town.removed_course.sessions.get(), present=[town.plain.pk], by=by)
-    remove_entry(entry=town.removed_course.entry, because="重复登记", by=town.by)
+    with without_dependant("learning.begun"):  # Earlier versions allowed this.
+        remove_entry(entry=town.removed_course.entry, because="重复登记", by=town.by)

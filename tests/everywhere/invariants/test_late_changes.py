@@ -62,6 +62,7 @@ from tests.everywhere.invariants.locked_district import (
 from tests.everywhere.invariants.printouts import CORRECTED, list_silent_changes, print_all
 from tests.journeys.simulation.users import User
 from tests.modules.dues.steps import find_balance, load_total
+from tests.support.dependants import without_dependant
 from tests.support.factories import orgs
 from tests.support.factories.filling import blank_form, read_rows
 from tests.support.response_texts import read_text
@@ -191,7 +192,8 @@ def test_a_report_counts_the_study_of_a_locked_year_as_it_was_at_the_lock(locked
     for day in range(11, 20):
         entry = HomeLessonEntry(held_on=december(day), starts_at=time(8), ends_at=time(12), topic="党章")
         home_lessons.record_home_lesson(person=locked.plain, entry=entry, by=locked.by)
-    remove_entry(entry=locked.course.entry, because="重复登记", by=locked.by)
+    with without_dependant("learning.begun"):  # Earlier versions allowed this.
+        remove_entry(entry=locked.course.entry, because="重复登记", by=locked.by)
     place = placement(locked.top, YEAR.last)
     [line] = FieldReader(Scope(place, YEAR, Seal.objects.get().limit(LOCKED_ON), written_on=LOCKED_ON)).lines("study")
     assert (line["met"].text, line["trained"].text) == ("0", "1")

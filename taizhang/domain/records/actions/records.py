@@ -51,7 +51,6 @@ from taizhang.domain.records.models import Activity, Attendance, Ballot, Claim, 
 from taizhang.domain.records.plan import RecordPlan, is_recorded_late, plan_entries
 from taizhang.domain.records.queries import calculate_digests
 from taizhang.domain.records.repetition import require_same_record
-from taizhang.domain.records.signals import validity_changed
 from taizhang.domain.records.sources import build_source_address
 from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.domain.reviews.actions.submit import Entry
@@ -415,9 +414,6 @@ def _resubmit(activity: Activity, submission: Submission, plan: RecordPlan, by: 
         by=by,
     )
     withdraw_notices(kind=Kind.RETURNED, about_ids=[activity.pk])
-    # `submission` still has its earlier state here. A record that was withdrawn has just become valid again.
-    if submission.state == State.WITHDRAWN:
-        validity_changed.send(sender=Activity, activity=activity, by=by)
 
 
 @action
@@ -426,7 +422,6 @@ def withdraw_record(*, activity: Activity, because: str = "", by: Actor) -> Acti
     apply_move(submission_id=activity.submission_id, move=Move.WITHDRAW, because=because, by=by)
     withdraw_notices(kind=Kind.RETURNED, about_ids=[activity.pk])
     report_late_entries((activity.organization_id, activity.held_on))
-    validity_changed.send(sender=Activity, activity=activity, by=by)
     note(Note("records.withdraw", activity, by, details={"because": because.strip()}))
     return _select_with_submission().get(pk=activity.pk)
 

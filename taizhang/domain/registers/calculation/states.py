@@ -31,6 +31,7 @@ from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.calculation.gaps import find_last_day, has_overdue
+from taizhang.domain.registers.calculation.lost_meetings import has_lost_meeting
 from taizhang.domain.registers.calculation.operators import SUMMED_PLACES, round_places
 from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.calculation.step_order import (
@@ -226,14 +227,16 @@ class EntryState:
     def light(self) -> str:
         """The colour of the entry's warning light, or "" if its register defines none.
 
-        It is the first colour whose condition holds. Otherwise it is yellow if a report is overdue, and green if not.
+        It is the first colour whose condition holds. Otherwise it is yellow if a report is overdue or a step's meeting
+        has lost its record, and green if not.
         """
         lights = self.definition.lights
         # An entry that ended without a closing step gives no warning.
         if not lights or self.ending:
             return "green" if lights else ""
         warnings = (colour for colour, rule in lights.items() if rule.holds(self))
-        return next(warnings, "") or ("yellow" if has_overdue(self) else "green")
+        has_lost = any(getattr(taken, "has_lost_meeting", False) for taken in self.steps)  # A new step lacks it.
+        return next(warnings, "") or ("yellow" if has_lost or has_overdue(self) else "green")
 
     def value(self, name: str) -> Value | None:
         """Return the value of the field `name`, or None if unknown. Calculated money is rounded to two decimals."""
@@ -541,7 +544,7 @@ def _load_parent_kinds(keepers: Collection[UUID], on: date) -> dict[UUID, str]:
 
 def _select_steps(keys: Keys, on: date) -> QuerySet[StepTaken]:
     rows = StepTaken.objects.active(on) | StepTaken.objects.proposals(on) | StepTaken.objects.returned(on)
-    return rows.filter(entry__in=keys)
+    return rows.filter(entry__in=keys).annotate(has_lost_meeting=has_lost_meeting(on))
 
 
 def _select_log_rows(keys: Keys, on: date) -> QuerySet[LogRow]:

@@ -187,7 +187,7 @@ class StepUndoingSent(Because):
     """A request to undo a register entry's step, or to withdraw the caller's own correction, with the reason."""
 
     with_dependants: bool = Field(
-        default=False, description="Also withdraw the data elsewhere that depends on this step"
+        default=False, description="Has no effect: open work that depends on the step is always withdrawn with it"
     )
 
 
@@ -393,7 +393,7 @@ def step_undoing(request: PageRequest, key: UUID, body: StepUndoingSent) -> Regi
     step = get_step(request, key, WRITE)
     with run_once(request, body) as is_repeated:
         if not is_repeated:
-            undo_step(step=step, because=body.because, with_dependants=body.with_dependants, by=request.by)
+            undo_step(step=step, because=body.because, by=request.by)
     return _load_and_describe_entry(request, step.entry_id)
 
 

@@ -33,7 +33,6 @@ from taizhang.domain.registers.calculation.formula_words import FormulaWords
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_possible_steps, find_returned
 from taizhang.domain.registers.definitions.steps import StepDefinition
-from taizhang.domain.registers.entries.dependants import list_dependants
 from taizhang.domain.registers.entries.keepers import list_moves
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.models import StepTaken
@@ -259,10 +258,6 @@ class StepCard:
         is_author = step.party or step.owner or taken.by_person_id in (None, self.request.account.person_id)
         filler = None if is_author else find_filler(self.state.definition, step)
         return self.rights.may_take(self._entry, step) and self.rights.may_fill(filler, self._entry.organization_id)
-
-    def name_dependants(self, taken: StepTaken) -> list[str]:
-        """Return the labels of other objects that depend on the step `taken`, and can be withdrawn if it is undone."""
-        return [dependant.label for dependant in list_dependants(self._entry, taken.step)]
 
     @property
     def may_edit(self) -> bool:

@@ -31,6 +31,7 @@ from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL, FI
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
 from taizhang.domain.registers.calculation.filters import filter_by_formula
 from taizhang.domain.registers.calculation.gap_expressions import match_overdue
+from taizhang.domain.registers.calculation.lost_meetings import has_lost_meeting, watches_meetings
 from taizhang.domain.registers.calculation.past_values import VALUES_THEN
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
@@ -354,6 +355,9 @@ def keep_light(rows: EntryQuerySet, definition: RegisterDefinition, colour: str,
         if warning == "yellow" and list_periodic_logs(definition):
             # An overdue report turns the light yellow too.
             warned = running.filter(Q(pk__in=warned.values("pk")) | match_overdue(EntryExpressions(definition, on)))
+        if warning == "yellow" and watches_meetings(definition):
+            lost = StepTaken.objects.active(on).filter(has_lost_meeting(on))
+            warned = running.filter(Q(pk__in=warned.values("pk")) | Q(pk__in=lost.values("entry")))
         if warning == colour:
             return warned
         rows = rows.exclude(pk__in=warned.values("pk"))

@@ -90,7 +90,7 @@ def step_undoing(request: PageRequest, key: UUID) -> HttpResponse:
     """Undo a recorded step, or withdraw a proposed change. Undoing an approved step may need a second person."""
     step = get_step(request, key, WRITE)
     because = request.POST.get("because", "")
-    proposal = undo_step(step=step, because=because, with_dependants="with_dependants" in request.POST, by=request.by)
+    proposal = undo_step(step=step, because=because, by=request.by)
     undone = (
         gettext("The request for a change has been withdrawn.")
         if step.proposes

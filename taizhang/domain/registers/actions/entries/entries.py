@@ -46,7 +46,6 @@ from taizhang.domain.registers.actions.effects.yearly_plans import renew_plans
 from taizhang.domain.registers.calculation.states import defer_states, load_states
 from taizhang.domain.registers.catalogue.year_end import refuse_ended
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.entries.dependants import ask_before_removal, withdraw_dependants
 from taizhang.domain.registers.entries.doubts import find_finished_doubts
 from taizhang.domain.registers.entries.duplicates import find_doubles
 from taizhang.domain.registers.entries.magnitudes import find_entry_doubts
@@ -471,8 +470,6 @@ def remove_entries(*, keys: Iterable[UUID], because: str, by: Actor) -> list[Ste
     # If the office has no other reviewer, the user decides alone and the entry is removed at once.
     closures = {key: closure for key, closure in protect_entries(entries, by).items() if has_second_person(closure, by)}
     require_unpaid(entries, by)
-    for entry in entries:
-        ask_before_removal(entry)
     mark_entries_removed([entry for entry in entries if entry.pk not in closures], because, by)
     waiting = (entry for entry in entries if entry.pk in closures)
     return [propose(entry, closures[entry.pk], Proposal.REMOVAL, by, note=because) for entry in waiting]
@@ -485,7 +482,6 @@ def mark_entries_removed(entries: Sequence[Entry], because: str, by: Actor) -> N
     watch(counted)
     counted.delete()
     for row in entries:
-        withdraw_dependants(row, because, by)
         row.removed_at = by.at
         row.removed_because = because
         note(Note("registers.remove", row, by, details={"because": because}))

@@ -17,7 +17,6 @@ from taizhang.domain.registers.actions.effects.revocations import reopen_duty, u
 from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step
 from taizhang.domain.registers.actions.entries.entries import apply_corrections, mark_entries_removed
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.entries.dependants import ask_before_undoing
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
@@ -36,7 +35,6 @@ def propose_revocation(state: EntryState, closure: Closure, because: str, by: Ac
     """
     with attempt(), log_rows():
         undo_last_step(replace(state, entry=copy(state.entry)), copy(closure.taken), because, by)
-    ask_before_undoing(state.entry, closure.step.code)
     return propose(state.entry, closure, Proposal.REVOCATION, by, note=because)
 
 

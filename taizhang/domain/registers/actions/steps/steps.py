@@ -37,7 +37,6 @@ from taizhang.domain.registers.actions.steps.rounds import finish_round
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_returned
 from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
-from taizhang.domain.registers.entries.dependants import ask_before_undoing, withdraw_dependants
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.models.entries import Proposal
@@ -219,7 +218,6 @@ def _send_back(state: EntryState, taken: StepTaken, because: str, by: Actor) -> 
         cancel_step(state, preparation, because, by)
     cancel_step(state, taken, because, by, is_returned=True)
     require_checks(state.entry.register, [state.entry], by, {taken.step})
-    ask_before_undoing(state.entry, taken.step)
     notify_returned(state, taken, by)
     update_progress(state.entry, by)
 
@@ -242,7 +240,7 @@ def _decline(state: EntryState, taken: StepTaken, because: str, by: Actor) -> No
 
 
 @action
-def undo_step(*, step: StepTaken, because: str, with_dependants: bool = False, by: Actor) -> StepTaken | None:
+def undo_step(*, step: StepTaken, because: str, by: Actor) -> StepTaken | None:
     """Undo a register entry's last step, or withdraw the user's own proposal, with a reason.
 
     The duties that the step created lapse. If another organisation took the step and passed the case to the user's
@@ -255,15 +253,12 @@ def undo_step(*, step: StepTaken, because: str, with_dependants: bool = False, b
         return None
     closure = require_undoable(state, taken, by)
     because = require_reason(because, REGISTER_REASON)
-    if with_dependants:
-        withdraw_dependants(state.entry, because, by, taken.step)
     if by.person_id not in (None, taken.by_person_id) and _has_received(state, taken, by):
         _send_back(state, taken, because, by)
         return None
     if closure and has_second_person(closure, by):
         return propose_revocation(state, closure, because, by)
     undo_last_step(state, taken, because, by)
-    ask_before_undoing(state.entry, taken.step)
     return None
 
 
