@@ -75,8 +75,9 @@ class ToDo:
     links: tuple[Act, ...] = ()  # Other ways to deal with the line, shown after the note.
     # The ID of the line's subject. Of several lines about one subject, only the first is listed.
     about: UUID | None = None
-    # The requirements whose duties (of the line's day, or of today) this line replaces in the list.
+    # The requirements whose duties (of `meets_on`, of the line's day, or of today) this line replaces in the list.
     meets: tuple[str, ...] = ()
+    meets_on: date | None = None
     affects_light: bool = False
     can_wait: bool = False  # Whether it is later work because it has no day and nobody waits for it.
     has_verb: bool = False  # Whether `what` begins with its own verb, which may differ from `action`.

@@ -225,7 +225,7 @@ def _list_unfinished(request: PageRequest, desk: Desk) -> list[DutyDetail]:
 
 def _meets(line: ToDo, duty: Duty, on: date) -> bool:
     """Tell whether a line is about other work that will meet a duty, such as a planned gathering."""
-    return duty.institution in line.meets and (line.due_on or on) in duty.span
+    return duty.institution in line.meets and (line.meets_on or line.due_on or on) in duty.span
 
 
 def _take_due_days(lines: Sequence[ToDo], owed: Sequence[DutyDetail], on: date) -> Iterator[ToDo]:

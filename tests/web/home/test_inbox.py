@@ -20,6 +20,7 @@ from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.records.planning import PlanEntry
+from taizhang.kernel.ids import uuid7
 from taizhang.web.additions import ToDo
 from taizhang.web.home.inbox import sort_by_day
 from tests.support.factories import burden, cases, inspections, notices
@@ -97,6 +98,17 @@ def test_the_badge_is_known_to_every_process_but_not_to_the_next_user(signed_in)
     for value in (secretary.cookies["todo"].value, "3", "<b>-"):
         colleague.cookies["todo"] = value
         assert read_badge(colleague, "/ledger/") is None
+
+
+@pytest.mark.parametrize(("held_on", "added"), [("2018-05-16", 0), ("", 0), ("2017-05-16", 1)])
+def test_a_draft_stands_for_the_duty_of_its_day(signed_in, cast, held_on, added):
+    secretary = signed_in("secretary")
+    before = len(read_lines(secretary))
+    key = uuid7()
+    body = {"institutions": ["L05"], "held_on": [held_on]}
+    save_draft(id=key, organization=cast.first, person=cast.secretary.person, body=body, at=MOMENT)
+    assert len(read_lines(secretary)) == before + added
+    assert f"draft={key}" in secretary.get("/").text
 
 
 def test_nothing_stands_twice(signed_in, cast):

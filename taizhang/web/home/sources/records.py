@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
 from functools import partial
 from typing import Any
 from urllib.parse import quote
@@ -80,7 +80,7 @@ def _describe(request: PageRequest, record: Unfinished) -> ToDo:
 
 
 def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield to-do lines for the user's draft records."""
+    """Yield to-do lines for the user's draft records. Each stands for the duties that it will meet."""
     if may_record(request, desk):
         drafts = prepare_all(Draft).filter(person=request.account.person_id, organization=desk.place.organization_id)
         yield Lookup(drafts.limit(MOST_DRAFTS), DraftRow, partial(_describe_drafts, desk))
@@ -88,13 +88,22 @@ def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 
 def _describe_drafts(desk: Desk, drafts: list[DraftRow]) -> Iterator[ToDo]:
     for draft in drafts:
-        what = _read_title(draft.body.get("title")) or gettext("A record without a title yet")
+        what = "".join(_read_values(draft.body, "title")[:1]) or gettext("A record without a title yet")
         note = gettext("Started but not submitted; saved %(at)s") % {"at": format_moment(draft.updated_at, "short")}
         url = f"/records/new/?organization={quote(desk.code)}&draft={draft.pk}"
-        yield ToDo(what, note, url, "edit", gettext("Go on filling in"), about=draft.pk, is_draft=True)
+        line = ToDo(what, note, url, "edit", gettext("Go on filling in"), about=draft.pk, is_draft=True)
+        yield replace(line, meets=tuple(_read_values(draft.body, "institutions")), meets_on=_read_day(draft.body))
 
 
-def _read_title(title: object) -> str:
-    """Return the title from a draft's stored input, which is either a single value or a list of values."""
-    first = title[0] if isinstance(title, list) and title else title
-    return str(first or "").strip()
+def _read_values(body: dict[str, Any], name: str) -> list[str]:
+    """Return the texts of one input of a draft, which is stored as a single value or as a list of values."""
+    stored = body.get(name)
+    values = stored if isinstance(stored, list) else [stored]
+    return [str(value).strip() for value in values if value]
+
+
+def _read_day(body: dict[str, Any]) -> date | None:
+    try:
+        return date.fromisoformat("".join(_read_values(body, "held_on")[:1]))
+    except ValueError:
+        return None
