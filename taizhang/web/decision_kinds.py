@@ -153,6 +153,18 @@ def build_count_line(kind: DecisionKind, count: int, split: Callable[[PageReques
     return ToDo(what, "", kind.url, ICON, action, urgent=True, decisions=count, kind=kind.code, split=split)
 
 
+def group_lines(lines: Sequence[ToDo], label: str, url: str) -> list[ToDo]:
+    """Join several lines with the same action into one that counts them, and that the to-do page splits again.
+
+    `label` is a plural noun, and `url` lists the matters. Use this for work that is done on a page of its own.
+    """
+    if len(lines) <= 1:
+        return list(lines)
+    what = gettext("{matters} ({count})").format(matters=label, count=format_number(len(lines)))
+    split = partial(_slice_lines, tuple(lines))
+    return [replace(lines[0], what=what, note="", url=url, decisions=len(lines), split=split)]
+
+
 def begin_with_verb(action: str, subject: str) -> str:
     """Join a verb and its subject into the title of a to-do line, such as "Review: …"."""
     return f"{action}{gettext(': ')}{subject}"
@@ -207,3 +219,7 @@ def _describe_count(kind: DecisionKind, decider: Decider, rows: list[WaitingDeci
 def _split(code: str, decider: Decider, request: PageRequest, part: slice) -> list[ToDo]:
     kind = KINDS[code]
     return kind.list_lines(request, list(kind.find_rows(decider)[part]))
+
+
+def _slice_lines(lines: tuple[ToDo, ...], _request: PageRequest, part: slice) -> list[ToDo]:
+    return list(lines[part])

@@ -17,6 +17,12 @@ from taizhang.web.ui.pages import PageRequest
 M = TypeVar("M", bound=Model)
 APPROVED = pgettext_lazy("decided", "Approved")
 SENT_BACK = pgettext_lazy("decided", "Sent back")
+ANSWERED = pgettext_lazy("decided", "Answered")
+CLOSED = pgettext_lazy("decided", "Closed")
+COMPLETED = pgettext_lazy("decided", "Completed")
+SUBMITTED = pgettext_lazy("decided", "Submitted")
+VOTING_OPENED = pgettext_lazy("ballot", "Open voting")
+VOTING_CLOSED = pgettext_lazy("ballot", "Close voting")
 OBJECTION_ANSWERED = _("Answer to an objection")
 KINDS: dict[str, "PastKind"] = {}
 
@@ -31,6 +37,8 @@ class Outcome:
 
     label: StrPromise
     undone_by: str = ""  # The audit verb that undoes the decision.
+    # Whether the decision also approves, returns or corrects records. Those are then not listed by themselves.
+    covers_records: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,6 +79,22 @@ class PastKind:
 def register_past_kind(code: str, kind: PastKind) -> None:
     """Register a kind of past decision for the to-do page."""
     KINDS[code] = kind
+
+
+def build_plain_kind(
+    outcomes: Mapping[str, Outcome],
+    find_subjects: Callable[[PageRequest], QuerySet[Any, Any]],
+    describe_one: Callable[[AuditEntry, Any], Matter],
+) -> PastKind:
+    """Build a `PastKind` whose decisions can each be described from the audit entry and its subject alone.
+
+    `find_subjects` returns the rows that the user may open.
+    """
+
+    def describe(request: PageRequest, entries: Sequence[AuditEntry]) -> list[Matter]:
+        return [describe_one(entry, row) for entry, row in load_subjects(find_subjects(request), entries)]
+
+    return PastKind(outcomes, lambda request: is_about(find_subjects(request)), describe)
 
 
 def is_about(subjects: QuerySet[Any, Any], field: str = "pk") -> Q:

@@ -20,7 +20,7 @@ from taizhang.web.anomalies.lists import AnomalyFilter, build_anomaly_listing
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within, within_or_past
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 VIEW_RECORDS = Permission.RECORDS_VIEW
@@ -122,4 +122,4 @@ def _find_anomaly(request: PageRequest, key: UUID, permission: Permission) -> An
         N_("Look for it in the list."),
         code="oddities.unknown",
     )
-    return first_or_refuse(within(request, rows, permission).filter(pk=key), refusal)
+    return first_or_refuse(within_or_past(request, rows, permission).filter(pk=key), refusal)

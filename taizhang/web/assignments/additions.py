@@ -23,7 +23,7 @@ from taizhang.domain.assessments.models import Result
 from taizhang.domain.assignments.models import Assignment, Origin, Repetition, WatchedRow
 from taizhang.domain.assignments.watches import WATCHES
 from taizhang.domain.duties.explanations import accounted_for
-from taizhang.domain.duties.models import Duty, is_reminder
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.inspections.models import Finding
 from taizhang.domain.orgs.models import Membership, PlacedQuerySet, Placement
 from taizhang.domain.orgs.names import office_name
@@ -139,7 +139,6 @@ class OwedAssignment:
     wants_words: bool
     returned_because: str
     open_rows: int
-    waits_for_others: bool
     repeated: int | None  # The number of later documents that repeated the demand.
 
 
@@ -220,19 +219,11 @@ def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
         .annotate(
             office=office_name("recipient__assignment__organization", today),
             repeated=_count_later_documents(),
-            waits_for_others=_waits_for_others(organization_id),
             returned_because=F("recipient__returned_because"),
             **{name: F(f"recipient__assignment__{name}") for name in names},
             **count_columns({"open_rows": WatchedRow.objects.filter(recipient__duty=OuterRef("pk"), is_open=True)}),
         )
     )
-
-
-def _waits_for_others(organization_id: UUID) -> Q:
-    """Build the condition that a report's demand stays open until other organisations finish their items."""
-    codes = sorted(code for code, watch in WATCHES.items() if watch.holder == "organization_id")
-    rows = WatchedRow.objects.filter(recipient__duty=OuterRef("pk"), is_open=True).exclude(organization=organization_id)
-    return is_reminder() & Q(Exists(rows), recipient__assignment__watch__in=codes)
 
 
 def _count_later_documents() -> Subquery:
@@ -249,9 +240,7 @@ def _describe_owed(duties: list[OwedAssignment]) -> Iterator[ToDo]:
     for duty in sorted(duties, key=lambda duty: (duty.due_on, duty.pk)):
         what = Assignment(text=duty.text).shorten(LINE_LENGTH)
         line = ToDo(what, _write_note(duty), f"/duties/{duty.pk}/", "flag", due_on=duty.due_on, about=duty.pk)
-        if duty.waits_for_others:
-            yield replace(line, action=gettext("View details"), section=Section.OTHERS)
-        elif duty.wants_file:
+        if duty.wants_file:
             yield replace(line, action=gettext("Send the file"))
         elif duty.wants_words:
             yield replace(line, action=pgettext("assignment", "Reply"))

@@ -23,7 +23,6 @@ from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest, page
 
 RECENT = timedelta(days=30)
-BATCH_VERDICTS = ("samples.judge-import", "samples.judge-quarter")
 MOST_LINES = 50
 MOST_NAMED = 10  # The most matters listed for one submission that decided several.
 
@@ -63,11 +62,12 @@ def list_past_decisions(request: PageRequest) -> list[PastDecision]:
     load_extensions()
     end = end_of_day(request.on)
     own_entries = AuditEntry.objects.filter(actor_id=request.account.person_id, at__gte=end - RECENT, at__lt=end)
-    # A verdict on a batch is one decision, although it also approves records and accepts corrections.
-    verdict_moments = own_entries.filter(verb__in=BATCH_VERDICTS).values("at")
-    own_entries = own_entries.exclude(verb__startswith="records.", at__in=verdict_moments)
+    all_kinds = (*CORE_KINDS, *KINDS.values())
+    covering = [verb for kind in all_kinds for verb, outcome in kind.outcomes.items() if outcome.covers_records]
+    covered_moments = own_entries.filter(verb__in=covering).values("at")
+    own_entries = own_entries.exclude(verb__startswith="records.", at__in=covered_moments)
     verbs = set(own_entries.order_by().values_list("verb", flat=True).distinct())
-    kinds = [kind for kind in (*CORE_KINDS, *KINDS.values()) if verbs & kind.outcomes.keys()]
+    kinds = [kind for kind in all_kinds if verbs & kind.outcomes.keys()]
     decisions = [decision for kind in kinds for decision in _read_kind(request, kind, own_entries)]
     return sorted(decisions, key=attrgetter("at", "number"), reverse=True)[:MOST_LINES]
 

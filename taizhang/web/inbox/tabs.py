@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
 from taizhang.web.home.inbox import Inbox
+from taizhang.web.ui.desk import DeskView
 from taizhang.web.ui.pages import PageRequest, render_page
 
 
@@ -16,7 +17,7 @@ def build_context(request: PageRequest, inbox: Inbox) -> dict[str, Any]:
         ("", pgettext("inbox", "For me"), True),
         ("others", pgettext("inbox", "Waiting"), inbox.is_of_office or inbox.others),
         ("later", pgettext("inbox", "Later"), inbox.desks or inbox.later),
-        ("done", pgettext("inbox", "Done"), inbox.is_of_office),
+        ("done", pgettext("inbox", "Done"), any(desk.view is not DeskView.ADMINISTRATOR for desk in inbox.desks)),
         ("messages", gettext("Messages"), True),
     ]
     current = getattr(request, "page_view", "")

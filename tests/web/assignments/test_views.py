@@ -182,10 +182,10 @@ def test_a_demand_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
         duty = duty_of(demand(town.district, watch, [row]), town.street)
         page = office.get(f"/duties/{duty.pk}/").text
         assert f'href="{link}"' in page and "/answer/" not in page
-    # Only the reviews are the office's own work.
-    others = office.get("/inbox/?view=others").text
-    assert (others.count("还有1项未办"), others.count("还有1项未登记（含已说明未开展的）")) == (len(links) - 2, 1)
-    assert "还有1项未办" in office.get("/inbox/").text
+    # Every demand is the office's own work, even if its branches must act.
+    own = office.get("/inbox/").text.partition("<article")[0]
+    assert (own.count("还有1项未办"), own.count("还有1项未登记（含已说明未开展的）")) == (len(links) - 1, 1)
+    assert "还有1项未" not in office.get("/inbox/?view=others").text
     assert "自动记为完成" in office.post(f"/duties/{duty.pk}/answer/", follow=True).text
     assert not Duty.objects.met().filter(pk=duty.pk).exists()
 

@@ -8,6 +8,9 @@ Other packages import `register_sources`, `notices` and `visits`.
 
 from taizhang.web.additions import FACTS, OWN_FACTS, assessment_page, gathering_page, home_page, organization_page
 from taizhang.web.anomalies.additions import list_open_anomalies
+from taizhang.web.anomalies.decisions import register_anomalies
+from taizhang.web.assessments.review_meetings import lines as review_meetings
+from taizhang.web.assessments.scores.lines import list_assessment_steps
 from taizhang.web.assignments import additions as assignments
 from taizhang.web.duties.additions import list_waivers
 from taizhang.web.home.sources import (
@@ -16,6 +19,7 @@ from taizhang.web.home.sources import (
     errands,
     findings,
     notices,
+    past_visits,
     records,
     shortcuts,
     visits,
@@ -50,10 +54,16 @@ def register_sources() -> None:
     home_page.register("plans", list_plans, order=2)
     home_page.register("help", cases.list_offers_of_help, order=2)
     review_kinds.register_kinds()
+    register_anomalies()
+    home_page.register("assessments", list_assessment_steps, order=4, reads=FACTS)
+    home_page.register("review votes", review_meetings.list_votes, order=4, reads=FACTS)
+    home_page.register("self-reports", review_meetings.list_owed_reports, order=4, reads=OWN_FACTS)
     home_page.register("findings", findings.list_findings, order=5, reads=OWN_FACTS)
     finding_decisions.register_kinds()
     cases.register_cases()
     home_page.register("visits", visits.list_visits, order=7, reads=visits.TABLES)
+    home_page.register("conclusions", past_visits.list_unconcluded, order=7, reads=past_visits.TABLES)
+    home_page.register("visit findings", past_visits.list_without_findings, order=7, reads=FACTS)
     home_page.register("tours", tours.list_tours, order=7, reads=tours.TABLES)
     home_page.register("register shortcuts", registers.list_shortcuts, order=8, reads=OWN_FACTS)
     home_page.register("reports", list_reports, order=8, reads=("reports_report", "reports_reportstep"))

@@ -7,15 +7,20 @@ Only `inbox/done.py` imports it, for `CORE_KINDS`.
 """
 
 from taizhang.web.inbox.decided import (
+    anomalies,
     assessments,
     cases,
+    closings,
     duties,
     findings,
+    forms,
     imports,
     organizations,
     records,
     registers,
     reports,
+    review_meetings,
+    visits,
 )
 
 CORE_KINDS = (
@@ -28,4 +33,13 @@ CORE_KINDS = (
     registers.build_kind(),
     reports.build_kind(),
     assessments.build_kind(),
+    assessments.build_steps_kind(),
+    assessments.build_overrides_kind(),
+    review_meetings.build_kind(),
+    anomalies.build_kind(),
+    closings.build_kind(),
+    visits.build_kind(),
+    findings.build_raising_kind(),
+    findings.build_letters_kind(),
+    forms.build_kind(),
 )

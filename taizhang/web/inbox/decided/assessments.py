@@ -1,20 +1,66 @@
-"""The user's past answers to objections against the preview of an assessment's results."""
+"""Past decisions about assessments: their steps, objections to their results, and changes of those."""
 
 from collections.abc import Iterator, Sequence
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
-from taizhang.web.assessments.scores.lookups import placed_objections
-from taizhang.web.past_decisions import OBJECTION_ANSWERED, Matter, Outcome, PastKind, describe_objection, is_about
+from taizhang.domain.assessments.models import Override
+from taizhang.web.assessments.scores import labels
+from taizhang.web.assessments.scores.lookups import placed_objections, visible_assessments
+from taizhang.web.past_decisions import (
+    APPROVED,
+    OBJECTION_ANSWERED,
+    SENT_BACK,
+    Matter,
+    Outcome,
+    PastKind,
+    build_plain_kind,
+    describe_objection,
+    is_about,
+)
 from taizhang.web.ui.pages import PageRequest, within_or_past
+
+STEPS = {
+    "assessments.close": Outcome(_("Close it and show the preview")),
+    "assessments.second-preview": Outcome(_("Show the second preview")),
+    "assessments.publish": Outcome(pgettext_lazy("assessment", "Publish")),
+    "assessments.lock": Outcome(_("Lock")),
+}
+OVERRIDES = {"assessments.confirm": Outcome(APPROVED), "assessments.reject": Outcome(SENT_BACK)}
 
 
 def build_kind() -> PastKind:
     """Build the `PastKind` for answers to objections against assessment results."""
     return PastKind({"assessments.answer": Outcome(OBJECTION_ANSWERED)}, _select, _describe)
+
+
+def build_steps_kind() -> PastKind:
+    """Build the `PastKind` for closing a period, and for publishing and locking its results."""
+    return build_plain_kind(STEPS, visible_assessments, _describe_step)
+
+
+def build_overrides_kind() -> PastKind:
+    """Build the `PastKind` for the second person's answer to a proposed change of results."""
+    return build_plain_kind(OVERRIDES, _find_overrides, _describe_override)
+
+
+def _describe_step(entry: AuditEntry, assessment: Any) -> Matter:
+    return Matter(entry.subject_label, reverse("scores:assessment", args=[assessment.pk]))
+
+
+def _find_overrides(request: PageRequest) -> QuerySet[Override]:
+    return Override.objects.filter(assessment__in=visible_assessments(request).values("pk"))
+
+
+def _describe_override(entry: AuditEntry, override: Override) -> Matter:
+    name = f"{entry.subject_label} · {labels.DEVIATIONS[override.kind]}"
+    return Matter(name, reverse("scores:assessment", args=[override.assessment_id]), override.organization_id)
 
 
 def _select(request: PageRequest) -> Q:

@@ -4,19 +4,18 @@ from collections.abc import Iterator, Sequence
 
 from django.db.models import Q
 from django.urls import reverse
-from django.utils.translation import pgettext_lazy
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.cases.actions.cases import UNDO_PERIOD
 from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case
 from taizhang.web.cases.views.office import find_visible_cases
-from taizhang.web.past_decisions import Matter, Outcome, PastKind, UndoLink, is_about, load_subjects
+from taizhang.web.past_decisions import ANSWERED, CLOSED, Matter, Outcome, PastKind, UndoLink, is_about, load_subjects
 from taizhang.web.ui.pages import PageRequest
 
 OUTCOMES = {
-    "cases.answer": Outcome(pgettext_lazy("decided", "Answered"), "cases.take-back"),
-    "cases.close": Outcome(pgettext_lazy("decided", "Closed"), "cases.take-back"),
+    "cases.answer": Outcome(ANSWERED, "cases.take-back"),
+    "cases.close": Outcome(CLOSED, "cases.take-back"),
 }
 
 

@@ -15,7 +15,16 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.waiver_requests import find_requests
 from taizhang.web.duties.labels import duty_name
-from taizhang.web.past_decisions import SENT_BACK, Matter, Outcome, PastKind, UndoLink, is_about, load_subjects
+from taizhang.web.past_decisions import (
+    ANSWERED,
+    SENT_BACK,
+    Matter,
+    Outcome,
+    PastKind,
+    UndoLink,
+    is_about,
+    load_subjects,
+)
 from taizhang.web.ui.batch_numbers import batch_number
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest, within, within_or_past
@@ -24,7 +33,7 @@ OUTCOMES = {
     "duties.waive": Outcome(pgettext_lazy("decided", "Waived"), "duties.unwaive"),
     "duties.request-waiver": Outcome(pgettext_lazy("decided", "Waiver requested"), "duties.unwaive"),
     "duties.refuse-waiver": Outcome(pgettext_lazy("decided", "Not waived")),
-    "duties.answer": Outcome(pgettext_lazy("decided", "Answered")),
+    "duties.answer": Outcome(ANSWERED),
     "assignments.return": Outcome(SENT_BACK),
 }
 

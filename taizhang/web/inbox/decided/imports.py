@@ -16,7 +16,8 @@ from taizhang.web.ui.pages import PageRequest, within_or_past
 
 def build_kind() -> PastKind:
     """Build the `PastKind` for the district office's past verdicts on imported records."""
-    return PastKind({"samples.judge-import": Outcome(_("Second look"), verdicts.WITHDRAWAL)}, _select, _describe)
+    outcome = Outcome(_("Second look"), verdicts.WITHDRAWAL, covers_records=True)
+    return PastKind({"samples.judge-import": outcome}, _select, _describe)
 
 
 def _select(request: PageRequest) -> Q:

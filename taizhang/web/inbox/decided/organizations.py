@@ -35,7 +35,7 @@ EXEMPTIONS = {
 }
 QUARTERS = {
     verdicts.ANSWER: Outcome(OBJECTION_ANSWERED),
-    "samples.judge-quarter": Outcome(_("Second look"), verdicts.WITHDRAWAL),
+    "samples.judge-quarter": Outcome(_("Second look"), verdicts.WITHDRAWAL, covers_records=True),
 }
 
 

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
-from django.utils.translation import pgettext_lazy
 
 from taizhang.core.language import in_words
 from taizhang.core.models import AuditEntry
@@ -16,6 +15,7 @@ from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.web.past_decisions import (
     APPROVED,
+    COMPLETED,
     SENT_BACK,
     Matter,
     Outcome,
@@ -33,7 +33,7 @@ STEP = "registers.step"
 OUTCOMES = {
     CONFIRMATION: Outcome(APPROVED),
     REMOVAL: Outcome(SENT_BACK),
-    STEP: Outcome(pgettext_lazy("decided", "Completed")),
+    STEP: Outcome(COMPLETED),
     "registers.decline-proposal": Outcome(SENT_BACK),
     "registers.log-confirm": Outcome(APPROVED),
     "registers.log-return": Outcome(SENT_BACK),
