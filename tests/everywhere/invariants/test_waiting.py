@@ -1,20 +1,17 @@
 """What waits, waits for something that still exists: every line opens, can be settled, and ends with its subject."""
 
-from copy import deepcopy
 from datetime import date
 from functools import cache, partial
 
 import pytest
 from django.conf import settings as django_settings
 from django.db import transaction
-from django.test import RequestFactory
 
 from taizhang.core.actions import attempt
-from taizhang.core.cache import request_cache
 from taizhang.domain.access.actions.grants import end_grant
 from taizhang.domain.access.models import Account
-from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.notices.models import Notice
+from taizhang.domain.anomalies.actions import explain_anomaly, judge_anomaly
+from taizhang.domain.anomalies.models import Says
 from taizhang.domain.notices.waiting import WANTING_AN_ACT
 from taizhang.domain.orgs.actions.admissions import undo_membership_change
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
@@ -24,35 +21,21 @@ from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.years.actions import lock_year, skip_step
 from taizhang.domain.years.models import Step
 from taizhang.kernel.errors import Refused
-from taizhang.web.additions import home_page, read_lines
-from taizhang.web.home.duty_lines import add_duties
-from taizhang.web.home.inbox import LISTED
-from taizhang.web.home.sources.notices import list_messages
-from taizhang.web.inbox.rows import split_lines
+from taizhang.web.additions import home_page
+from taizhang.web.home.inbox import read_inbox
 from taizhang.web.ui import clock
 from taizhang.web.ui.desk import desks
-from taizhang.web.ui.pages import Gate, prepare_request
 from tests.everywhere.invariants.waiting_district import TODAY, build_district
+from tests.everywhere.invariants.waiting_lines import LazyCopy, build_request, find_addresses
 from tests.everywhere.invariants.waiting_matters import APART_FROM_MEMBERS, DUTIES, MATTERS, WHY, WITHOUT_ROW
-from tests.support.factories import orgs
-from tests.support.scenarios.district import browser_of
+from tests.support.factories import orgs, surveys
+from tests.support.scenarios.district import actor, browser_of
 from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 STAFF = ("secretary", "colleague")
 # After these events, the lines are also opened and settled. After the others, only those that have changed hands are.
 HARDEST_EVENTS = {"nothing", "locked", "member left", "branch merged"}
-
-
-class LazyCopy:
-    """A copy of the town, which an action may change. A part is copied when it is first used."""
-
-    def __init__(self, town) -> None:
-        self._town = town
-        self._copies: dict[int, object] = {}
-
-    def __getattr__(self, name: str):
-        return deepcopy(getattr(self._town, name), self._copies)
 
 
 @pytest.fixture
@@ -139,27 +122,6 @@ EVENTS = {
 }
 
 
-def build_request(town, part):
-    request = RequestFactory().get("/inbox/")
-    request.user = Account.objects.get(pk=getattr(town, part).pk)
-    return prepare_request(request, Gate())
-
-
-@request_cache()
-def find_addresses(town, matter, request) -> set[str]:
-    """Return where the lines of a matter on a user's list lead."""
-    mark = matter.mark.format(town=town)
-    if isinstance(matter.source, Kind):
-        keys = [line.url.split("/")[-2] for line in read_lines(list_messages(request))]
-        return {notice.link for notice in Notice.objects.filter(pk__in=keys, kind=matter.source, link__contains=mark)}
-    source = partial(add_duties, lines=[]) if matter.source == DUTIES else home_page.sources[matter.source][1]
-    lines = [line for desk in desks(request) for line in read_lines(source(request, desk)) if line.section in LISTED]
-    marked = [
-        line for line in split_lines(request, lines) if mark in line.what + line.note + line.url + line.action_url
-    ]
-    return {line.action_url if line.action_url and line.post is None else line.url for line in marked}
-
-
 def settle(town, matter, request, act, by):
     """Yield what is wrong when a matter is settled, and roll that back."""
     try:
@@ -231,3 +193,46 @@ def test_nobody_is_asked_to_answer_an_objection_of_their_own_or_of_their_branch(
     transfer_member(person=town.colleague.person, to=town.first, **dated())
     assert not find_addresses(town, matters["decisions: objections"], build_request(town, "colleague"))
     assert not find_addresses(town, matters["appraisal"], build_request(town, "recorder"))
+
+
+def test_a_vote_is_one_line_of_those_who_may_open_it_and_of_no_higher_office(waiting_town):
+    town = waiting_town
+    matters = {matter.source: matter for matter in MATTERS}
+    parts = ("printer", "second_person", "secretary", "street_officer", "new_officer", "district_officer")
+    requests = {part: build_request(town, part) for part in parts}
+    for source in ("election votes", "appraisal votes"):
+        holders = [part for part in parts if find_addresses(town, matters[source], requests[part])]
+        assert holders == ["second_person", "street_officer"]
+    assert not find_addresses(town, matters["review votes"], requests["district_officer"])
+    request = requests["second_person"]
+    lines = read_inbox(request, desks(request)).work
+    assert [line.action for line in lines if line.about in (town.vote.pk, town.appraisal.activity_id)] == [
+        "开始投票"
+    ] * 2
+
+
+def test_an_anomaly_that_is_explained_again_returns_to_the_reviewer_who_found_it_unclear(waiting_town):
+    town = waiting_town
+    matter = next(matter for matter in MATTERS if matter.source == "decisions: anomalies")
+
+    def list_holders():
+        parts = ("street_officer", "district_officer")
+        return [part for part in parts if find_addresses(town, matter, build_request(town, part))]
+
+    assert list_holders() == ["street_officer"]
+    judge_anomaly(anomaly=town.anomaly, says=Says.UNCLEAR, words=WHY, by=actor(town.district_officer, clock.now()))
+    assert list_holders() == []
+    explain_anomaly(anomaly=town.anomaly, words=WHY, by=actor(town.secretary, clock.now()))
+    assert list_holders() == ["district_officer"]
+    client = browser_of(Account.objects.get(pk=town.district_officer.pk))
+    assert f'action="/visits/oddities/{town.anomaly.pk}/judgement/"' in client.get("/inbox/?kind=anomalies").text
+
+
+def test_several_matters_of_one_kind_are_one_counted_line_that_the_to_do_page_splits(waiting_town):
+    town = waiting_town
+    request = build_request(town, "street_officer")
+    second = surveys.survey(town.joint, by=request.by)
+    [line] = [line for line in read_inbox(request, desks(request)).lines if line.action == "开始测评"]
+    assert line.count == 2
+    page = browser_of(Account.objects.get(pk=town.street_officer.pk)).get("/inbox/").text
+    assert f"/surveys/{second.pk}/" in page and f"/surveys/{town.held_survey.pk}/" in page

@@ -7,9 +7,12 @@ from types import SimpleNamespace
 from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Loss
 from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.anomalies.actions import explain_anomaly
+from taizhang.domain.anomalies.models import Anomaly, AnomalyKind
 from taizhang.domain.assessments.actions.assessments import close_period
 from taizhang.domain.assessments.actions.objections import ObjectionEntry, raise_objection
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, propose_override
+from taizhang.domain.assessments.actions.review_meetings import add_seats, issue_panel_codes
 from taizhang.domain.assessments.models import Deviation
 from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.cases.kinds import CaseKind
@@ -19,6 +22,7 @@ from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.inspections.findings.actions.escalation import LetterEntry, issue_letter
 from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
+from taizhang.domain.inspections.visits.actions.observations import conclude_visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.domain.notices.actions.recoveries import ask_second_person
@@ -35,20 +39,31 @@ from taizhang.domain.registers.actions.steps.steps import lapse_step, return_ste
 from taizhang.domain.reports.actions.handovers import pass_report
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.years.actions import continue_remaining
+from taizhang.kernel.exams.answer_sheets import AnswerSheet
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
+from taizhang.kernel.questions.drawing import Part
+from taizhang.kernel.questions.question import Question, QuestionKind
+from taizhang.modules.appraisal.actions import voting as appraisal_voting
 from taizhang.modules.appraisal.actions.scores import set_objection, show_scores
+from taizhang.modules.appraisal.actions.sheets import open_appraisal
 from taizhang.modules.dues.actions.reliefs import request_relief
 from taizhang.modules.dues.actions.remittances import decide_remittance
 from taizhang.modules.dues.entries import ReliefEntry
+from taizhang.modules.elections.actions import voting as election_voting
 from taizhang.modules.exams.actions.exams import ExamEntry, set_exam
+from taizhang.modules.exams.actions.sheets import SheetEntry, enter_sheets
+from taizhang.modules.exams.results import list_short_questions
 from taizhang.modules.experts.actions import ConsultationEntry, ask_panel, assign_expert
 from taizhang.modules.learning.actions.courses import cancel_course, offer_course, share_places
 from taizhang.modules.learning.actions.invitations import enrol_people, invite_people, withdraw_invitation
 from taizhang.modules.learning.actions.sessions import add_session
 from taizhang.modules.learning.entries import CourseEntry, SessionEntry
+from taizhang.modules.surveys.actions import close_survey, enter_papers
+from taizhang.modules.surveys.models import Audience
 from tests.support.factories import (
     access,
+    assessments,
     assignments,
     burden,
     cases,
@@ -101,6 +116,9 @@ def build_district() -> SimpleNamespace:
         _add_steps,
         _add_others,
         _add_access,
+        _add_past_visits,
+        _add_votes,
+        _add_office_steps,
     ):
         add(town)
     return town
@@ -110,9 +128,9 @@ def _by(account) -> Actor:
     return actor(account, BEGUN)
 
 
-def _add_user(town, role, over):
+def _add_user(town, role, over, reach=Reach.SUBTREE):
     account = access.account(orgs.person(town.unit_branch))
-    access.grant(account, role, over, Reach.SUBTREE)
+    access.grant(account, role, over, reach)
     return account
 
 
@@ -300,6 +318,65 @@ def _add_access(town) -> None:
     town.recovery = ask_second_person(account=town.audit_admin, loss=Loss.PASSWORD, by=_by(town.system_admin))
     town.leaver = _add_user(town, Role.AUDIT_ADMIN, town.district).person
     end_membership(person=town.leaver, on=OPERATOR.on, ground=Ending.MOVED_OUT, by=OPERATOR)
+
+
+def _add_past_visits(town) -> None:
+    """Add a visit without a conclusion, and one with an unmet item and no finding."""
+    plan = town.visit.plan
+    planner = actor(town.colleague, BEGUN.replace(day=2))
+    town.unconcluded, town.unraised = (
+        plan_visit(plan=plan, entry=VisitEntry(place, date(2019, 1, 8), visitors="组织科", purpose="查看"), by=planner)
+        for place in (town.joint, town.new_branch)
+    )
+    town.unmet = inspections.observation(town.unraised, "A1", "unmet")
+    conclude_visit(visit=town.unraised, words="缺少表决记录", by=OPERATOR)
+
+
+def _add_votes(town) -> None:
+    """Add an election, an appraisal and a review meeting, each with printed voting codes."""
+    town.voters = orgs.branch(town.street)
+    town.printer = _add_user(town, Role.SECRETARY, town.voters, Reach.OWN)
+    town.second_person = _add_user(town, Role.RECORDER, town.voters, Reach.OWN)
+    held = elections.meeting(town.voters, members=12, by=OPERATOR, held_on=OPERATOR.on)
+    town.vote = held.nominate(*held.now.eligible[:4]).call_roll().election
+    town.vote_codes = election_voting.print_codes(election=town.vote, number=1, by=_by(town.printer))
+    record = gathering(town, "L07", of=town.voters, by=town.printer, held_on=OPERATOR.on, at=BEGUN)
+    approve_records(submission_ids=[record.submission_id], by=OPERATOR)
+    town.appraisal = open_appraisal(activity=record, year=2018, by=OPERATOR)
+    town.appraisal_codes = appraisal_voting.print_codes(appraisal=town.appraisal, by=_by(town.printer))
+    town.review = assessments.review_meeting(town.district, held_on=OPERATOR.on)
+    town.self_report = assessments.review_report(town.review, town.voters)
+    add_seats(meeting=town.review, who="两代表一委员", count=12, by=OPERATOR)
+    town.panel_codes = [code for _seat, code in issue_panel_codes(meeting=town.review, by=_by(town.district_officer))]
+
+
+def _add_office_steps(town) -> None:
+    """Add a month to close, an explained anomaly, short answers to mark, and surveys to open or count."""
+    schemes.published("default-month")
+    schemes.published("default-year")
+    town.anomaly = Anomaly.add(
+        id=uuid7(),
+        kind=AnomalyKind.BUNCHING,
+        organization=town.first,
+        happened_on=date(2018, 12, 31),
+        count=3,
+        whole=3,
+        since=date(2018, 12, 25),
+        noticed_at=BEGUN,
+    )
+    explain_anomaly(anomaly=town.anomaly, words="年底补录", by=_by(town.secretary))
+    terms = exams.terms(starts_on=OPERATOR.on, ends_on=SOON)
+    question = Question(QuestionKind.SHORT, "“三会”指什么？", (), ("党员大会、支委会、党小组会",))
+    paper = exams.paper(exams.bank(town.district, question), Part(QuestionKind.SHORT, 1, Decimal(100)))
+    town.short_exam = set_exam(entry=ExamEntry(town.district, paper, terms), by=_by(town.colleague))
+    town.short_number = list_short_questions(town.short_exam)[0].number
+    sheet = SheetEntry(town.other_secretary.person_id, OPERATOR.on, AnswerSheet({str(town.short_number): ("党课",)}))
+    enter_sheets(exam=town.short_exam, entries=[sheet], by=OPERATOR)
+    town.own_survey = surveys.survey(town.first, by=_by(town.secretary), audience=Audience.MEMBERS)
+    by = _by(town.street_officer)
+    town.held_survey = surveys.survey(town.second, by=by)
+    survey = surveys.opened(town.second, by=by, audience=Audience.MEMBERS, year=2018)
+    town.uncounted = close_survey(survey=enter_papers(survey=survey, count=surveys.papers(9, 3), by=by), by=by)
 
 
 def _notify(account, kind: Kind, subject, link: str, **values) -> None:

@@ -2,10 +2,15 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from datetime import timedelta
 
 from taizhang.domain.access.actions.accounts import close_account
 from taizhang.domain.access.actions.grants import end_grant
-from taizhang.domain.assessments.actions import objections, overrides
+from taizhang.domain.anomalies.actions import judge_anomaly
+from taizhang.domain.anomalies.models import Says
+from taizhang.domain.assessments.actions import objections, overrides, review_meetings
+from taizhang.domain.assessments.actions.assessments import close_period
+from taizhang.domain.assessments.actions.review_reports import submit_self_report
 from taizhang.domain.assignments.actions.answers import answer_assignment
 from taizhang.domain.assignments.actions.assignments import withdraw_assignment
 from taizhang.domain.cases.actions.cases import answer_case, close_case
@@ -17,14 +22,17 @@ from taizhang.domain.forms.actions import submit_answer, withdraw_form
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.inspections.findings.actions.escalation import answer_letter, recall_letter
 from taizhang.domain.inspections.findings.actions.findings import (
+    FindingEntry,
     RecheckEntry,
     accept_rectification,
+    raise_visit_findings,
     store_recheck,
     withdraw_finding,
 )
 from taizhang.domain.inspections.findings.actions.objections import answer_finding_objection
 from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
 from taizhang.domain.inspections.tours.actions import cancel_tour
+from taizhang.domain.inspections.visits.actions.observations import conclude_visit
 from taizhang.domain.inspections.visits.actions.visits import cancel_visit
 from taizhang.domain.notices.actions.recoveries import answer_recovery
 from taizhang.domain.notices.kinds import Kind
@@ -50,19 +58,23 @@ from taizhang.domain.second_looks.actions.objections import answer_verdict_objec
 from taizhang.domain.second_looks.actions.peer_review import ReadingEntry, store_reading
 from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict
 from taizhang.domain.second_looks.batches import list_waiting_batches
+from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions import scores
+from taizhang.modules.appraisal.actions import voting as appraisal_voting
 from taizhang.modules.committees.actions import hold_meeting, withdraw_resolution
 from taizhang.modules.dues.actions import reliefs, remittances
 from taizhang.modules.elections.actions.confirmation import confirm_election, return_election
 from taizhang.modules.elections.actions.preparation import cancel_election
+from taizhang.modules.elections.actions.voting import delete_round, open_phone_round
 from taizhang.modules.exams.actions.exams import withdraw_exam
+from taizhang.modules.exams.actions.sheets import judge_answers
 from taizhang.modules.experts.actions import DiagnosisEntry, assign_expert, diagnose, withdraw_consultation
 from taizhang.modules.experts.models import Consultation
 from taizhang.modules.learning.actions.courses import cancel_course
 from taizhang.modules.learning.actions.invitations import answer_invitation, invite_people, withdraw_invitation
 from taizhang.modules.learning.models import Answer
-from taizhang.modules.surveys.actions import cancel_survey, close_survey
-from tests.everywhere.invariants.waiting_district import WARNINGS, approve_waiting
+from taizhang.modules.surveys.actions import cancel_survey, close_survey, mark_survey, open_survey, reopen_survey
+from tests.everywhere.invariants.waiting_district import OPERATOR, WARNINGS, approve_waiting
 from tests.support.factories import dues, inspections, notices
 from tests.support.scenarios.district import gathering
 
@@ -80,7 +92,11 @@ APART_FROM_MEMBERS = {
     *(f"decisions: {code}" for code in ("objections", "verdict-objections", "finding-objections", "overrides")),
     *(f"decisions: {code}" for code in ("batches", "corrections", "explanations", "second-looks", "waivers")),
     *(f"decisions: {code}" for code in ("exemptions", "consultations", "acceptances", "rechecks", "elections")),
+    *("assessments", "conclusions", "visit findings", "decisions: anomalies", "short answers", "own surveys"),
+    *("held surveys", "election votes", "appraisal votes", "self-reports", "review votes"),
 }
+OPENING = "开始投票"
+FOLLOWS_OFFICE = {"office merged": "new_officer"}
 FOLLOWS_BRANCH = {"branch moved": "new_officer", "office merged": "new_officer"}
 FOLLOWS_MEMBER = {**FOLLOWS_BRANCH, "member moved": "new_officer"}
 ENDS_WITH_BRANCH = {"branch merged": None, "branch closed": None}
@@ -97,6 +113,7 @@ class Matter:
     withdraw: Callable | None = None  # another way in which the subject ends
     after: Mapping[str, str | None] = field(default_factory=dict)  # by event: who has the line then
     mark: str = ""  # a part of its text or address, where the source has several lines
+    prepare: Callable | None = None  # what happens before the line appears, if the district does not have it yet
 
     def __str__(self) -> str:
         return f"{self.source} {self.mark} of {self.holder}"
@@ -138,6 +155,32 @@ def answer_receipt(town, by):
         return_step(step=town.step, because=WHY, by=by)
     else:
         confirm_step(step=town.step, by=by)
+
+
+def _raise_finding(town, by) -> None:
+    entry = FindingEntry(words=WHY, due_on=by.on + timedelta(days=30), observations=(town.unmet.pk,))
+    raise_visit_findings(visit=town.unraised, entries=[entry], by=by)
+
+
+def _mark_answer(town, by) -> None:
+    judge_answers(exam=town.short_exam, credits={(town.short_exam.sittings.get().pk, town.short_number): 100}, by=by)
+
+
+def open_election_vote(town, by) -> None:
+    open_phone_round(election=town.vote, number=1, by=by)
+
+
+def open_appraisal_vote(town, by) -> None:
+    appraisal_voting.open_voting(appraisal=town.appraisal, by=by)
+
+
+def open_review_vote(town, by) -> None:
+    submit_self_report(report=town.self_report, text=WHY, by=OPERATOR)
+    review_meetings.open_voting(meeting=town.review, by=by)
+
+
+def _cancel_review(town, by) -> None:
+    review_meetings.cancel_review_meeting(meeting=town.review, because=WHY, by=by)
 
 
 MATTERS = [
@@ -305,7 +348,7 @@ MATTERS = [
         "decisions: cases",
         "street_officer",
         lambda town, by: answer_case(case=town.case, words=WHY, by=by),
-        after={"office merged": "new_officer"},
+        after=FOLLOWS_OFFICE,
         mark="{town.case.pk}",
     ),
     Matter(
@@ -326,7 +369,7 @@ MATTERS = [
         "decisions: exemptions",
         "street_officer",
         lambda town, by: decide_exemptions(organization_id=town.aged.pk, confirmed=True, by=by),
-        after={"office merged": "new_officer"},
+        after=FOLLOWS_OFFICE,
     ),
     Matter(
         "decisions: explanations",
@@ -489,7 +532,9 @@ MATTERS = [
         lambda town, by: scores.answer_objection(score=town.disputed_score, is_upheld=False, answer=WHY, by=by),
         mark="异议",
     ),
-    Matter("exams", "secretary", None, lambda town, by: withdraw_exam(exam=town.exam, by=by), EXPIRES),
+    Matter(
+        "exams", "secretary", None, lambda town, by: withdraw_exam(exam=town.exam, by=by), EXPIRES, "{town.exam.pk}"
+    ),
     Matter(
         "surveys",
         "secretary",
@@ -523,4 +568,71 @@ MATTERS = [
         "street_officer",
         lambda town, by: hold_meeting(meeting=town.planned_meeting, on=by.on, by=by),
     ),
+    Matter(
+        "assessments",
+        "district_officer",
+        lambda town, by: close_period(office=town.district, period=Period.parse("2018-M12"), by=by),
+        after={"locked": None, **EXPIRES},
+        mark="2018-M12",
+    ),
+    Matter(
+        "conclusions",
+        "colleague",
+        lambda town, by: conclude_visit(visit=town.unconcluded, words=WHY, by=by),
+        lambda town, by: cancel_visit(visit=town.unconcluded, because=WHY, by=by),
+        mark="{town.unconcluded.pk}",
+    ),
+    Matter("visit findings", "district_officer", _raise_finding),
+    Matter(
+        "decisions: anomalies",
+        "street_officer",
+        lambda town, by: judge_anomaly(anomaly=town.anomaly, says=Says.UNCLEAR, words=WHY, by=by),
+        after=FOLLOWS_BRANCH | ENDS_WITH_BRANCH,
+    ),
+    Matter("short answers", "colleague", _mark_answer, lambda town, by: withdraw_exam(exam=town.short_exam, by=by)),
+    Matter(
+        "own surveys",
+        "secretary",
+        lambda town, by: open_survey(survey=town.own_survey, by=by),
+        lambda town, by: cancel_survey(survey=town.own_survey, because=WHY, by=by),
+        ENDS_WITH_BRANCH,
+    ),
+    Matter(
+        "held surveys",
+        "street_officer",
+        lambda town, by: open_survey(survey=town.held_survey, by=by),
+        lambda town, by: cancel_survey(survey=town.held_survey, because=WHY, by=by),
+        FOLLOWS_OFFICE,
+        "{town.held_survey.pk}",
+    ),
+    Matter(
+        "held surveys",
+        "street_officer",
+        lambda town, by: mark_survey(survey=town.uncounted, by=by),
+        lambda town, by: reopen_survey(survey=town.uncounted, by=by),
+        FOLLOWS_OFFICE,
+        "{town.uncounted.pk}",
+    ),
+    Matter(
+        "election votes",
+        "street_officer",
+        open_election_vote,
+        lambda town, by: delete_round(election=town.vote, number=1, by=by),
+        FOLLOWS_OFFICE,
+        OPENING,
+    ),
+    Matter(
+        "appraisal votes",
+        "second_person",
+        open_appraisal_vote,
+        lambda town, by: appraisal_voting.cancel_voting(appraisal=town.appraisal, by=by),
+        mark=OPENING,
+    ),
+    Matter(
+        "self-reports",
+        "printer",
+        lambda town, by: submit_self_report(report=town.self_report, text=WHY, by=by),
+        _cancel_review,
+    ),
+    Matter("review votes", "colleague", open_review_vote, _cancel_review, mark=OPENING),
 ]
