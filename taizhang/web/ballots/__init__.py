@@ -2,5 +2,5 @@
 
 Begin with `code_entry` and `casting` in `views.py`. `forms.py` has `VoteForm` and `PaperCountForm`.
 
-Other packages import from `views`, `slips`, `forms`, `steps` and `last_look`.
+Other packages import from `views`, `slips`, `forms`, `steps`, `lines` and `last_look`.
 """
