@@ -54,7 +54,7 @@ def list_unmarked_exams(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield a line for each exam of the user's organisation that has short answers to mark.
 
     Members answer without an action, so these lines cannot be cached. What is cached instead is which organisations
-    have such exams, and that spares all others the lookup.
+    have set exams, and that spares all others the lookup.
     """
     key = desk.place.organization_id
     if not desk.may(HOLD) or request.on != request.today:
@@ -64,14 +64,13 @@ def list_unmarked_exams(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(exams, UnmarkedExam, _describe_exams)
 
 
-@cached(Exam._meta.db_table)  # The blueprint of a paper never changes.
+@cached(Exam._meta.db_table)
 def _list_setters(today: date) -> frozenset[UUID]:
-    return frozenset(_select_with_short_questions(today).values_list("organization", flat=True))
+    return frozenset(_select_recent(today).values_list("organization", flat=True))
 
 
-def _select_with_short_questions(today: date) -> QuerySet[Any, Any]:
-    recent = Exam.objects.filter(withdrawn_at=None, ends_on__gte=today - LISTED_FOR)
-    return recent.filter(paper__blueprint__contains=[{"kind": QuestionKind.SHORT.value}])
+def _select_recent(today: date) -> QuerySet[Any, Any]:
+    return Exam.objects.filter(withdrawn_at=None, ends_on__gte=today - LISTED_FOR)
 
 
 def _select_unmarked(organization_id: UUID, person_id: UUID, today: date, now: Any) -> QuerySet[Any, Any]:
@@ -85,7 +84,8 @@ def _select_unmarked(organization_id: UUID, person_id: UUID, today: date, now: A
     waits = Func(unjudged, numbers, function="jsonb_exists_any", output_field=BooleanField())
     sittings = Sitting.objects.finished(now).filter(waits, exam=OuterRef("pk")).exclude(person=person_id)
     may_mark = Q(ends_on__lt=today) | Q(set_by_id=person_id)
-    exams = _select_with_short_questions(today).filter(may_mark, organization=organization_id)
+    has_short_questions = Q(paper__blueprint__contains=[{"kind": QuestionKind.SHORT.value}])
+    exams = _select_recent(today).filter(may_mark, has_short_questions, organization=organization_id)
     counted: QuerySet[Any, Any] = exams.annotate(**count_columns({"unmarked": sittings}))
     return counted.order_by("ends_on", "id")
 
