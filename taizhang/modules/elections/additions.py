@@ -143,7 +143,7 @@ def _describe_elections(elections: list[ElectionRow]) -> Iterator[ToDo]:
         title = gettext("Election of {day}").format(day=format_day(election.held_on))
         day = election.held_on
         line = ToDo(title, str(election.stage.label), reverse("elections:election", args=[election.id]), ICON)
-        yield replace(line, due_on=day, is_appointment=True, meets=_list_term_codes(day))
+        yield replace(line, due_on=day, is_appointment=True, meets=_list_term_codes(day), about=election.id)
 
 
 def _describe_own(request: PageRequest, place: Placement, terms: list[OwnTermRow]) -> Iterator[ToDo]:

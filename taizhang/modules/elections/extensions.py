@@ -1,9 +1,10 @@
 """Register what elections add to other pages and to the search box."""
 
-from taizhang.modules.elections import additions, asking, decisions, past_decisions
+from taizhang.modules.elections import additions, asking, decisions, past_decisions, vote_lines
 from taizhang.web.additions import OWN_FACTS, gathering_page, home_page, organization_page, year_end_page
 from taizhang.web.me.cards import register_lines, register_sheets
 
+home_page.register("election votes", vote_lines.list_votes, order=9, reads=OWN_FACTS)
 home_page.register("elections", additions.add_to_home, order=10, reads=OWN_FACTS)
 decisions.register_results()
 gathering_page.register("elections", additions.add_to_gathering, order=10)

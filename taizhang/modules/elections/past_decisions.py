@@ -12,6 +12,8 @@ from taizhang.modules.elections.models import Election
 from taizhang.web.past_decisions import (
     APPROVED,
     SENT_BACK,
+    VOTING_CLOSED,
+    VOTING_OPENED,
     Matter,
     Outcome,
     PastKind,
@@ -24,11 +26,16 @@ from taizhang.web.ui.pages import PageRequest, within_or_past
 
 
 def register() -> None:
-    """Register confirmed and returned election results as a kind of past decision.
+    """Register the phone votes of elections, and their confirmed and returned results, as a kind of past decision.
 
     A confirmation is revoked only on the election's page, which explains the effect on the posts.
     """
-    outcomes = {"elections.confirm": Outcome(APPROVED, "elections.revoke"), "elections.return": Outcome(SENT_BACK)}
+    outcomes = {
+        "elections.confirm": Outcome(APPROVED, "elections.revoke", covers_records=True),
+        "elections.return": Outcome(SENT_BACK, covers_records=True),
+        "elections.start-round": Outcome(VOTING_OPENED),
+        "elections.count-round": Outcome(VOTING_CLOSED),
+    }
     register_past_kind("elections", PastKind(outcomes, _select, _describe))
 
 
@@ -37,6 +44,8 @@ def _select(request: PageRequest) -> Q:
 
 
 def _describe(_request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:
-    for _entry, election in load_subjects(Election.objects.all(), entries):
-        name = gettext("Result of the election of {day}").format(day=format_day(election.held_on, "short"))
+    for entry, election in load_subjects(Election.objects.all(), entries):
+        is_vote = entry.verb.endswith("-round")
+        words = gettext("Election of {day}") if is_vote else gettext("Result of the election of {day}")
+        name = words.format(day=format_day(election.held_on, "short"))
         yield Matter(name, reverse("elections:election", args=[election.pk]), election.organization_id)

@@ -2,5 +2,6 @@
 
 Begin with `urls.py` and `views/page.py`. The modules beside `views/` look up rows and build template contexts.
 
-Other packages import `labels.py`, `lookups.py`, `navigation.py`, `effects.py`, `objections.py` and `pending.py`.
+Other packages import `labels.py`, `lookups.py`, `navigation.py`, `effects.py`, `objections.py`, `lines.py` and
+`pending.py`.
 """
