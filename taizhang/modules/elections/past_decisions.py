@@ -15,6 +15,8 @@ from taizhang.modules.elections.models import Election
 from taizhang.web.past_decisions import (
     APPROVED,
     SENT_BACK,
+    VOTING_CLOSED,
+    VOTING_OPENED,
     Matter,
     Outcome,
     PastKind,
@@ -30,9 +32,14 @@ CONFIRMATION = "elections.confirm"
 
 
 def register() -> None:
-    """Register confirmed and returned election results as a kind of past decision."""
-    outcomes = {CONFIRMATION: Outcome(APPROVED, "elections.revoke"), "elections.return": Outcome(SENT_BACK)}
-    register_past_kind("elections", PastKind(outcomes, _select, _describe, decides_records=True))
+    """Register the phone votes of elections, and their confirmed and returned results, as a kind of past decision."""
+    outcomes = {
+        "elections.confirm": Outcome(APPROVED, "elections.revoke", covers_records=True),
+        "elections.return": Outcome(SENT_BACK, covers_records=True),
+        "elections.start-round": Outcome(VOTING_OPENED),
+        "elections.count-round": Outcome(VOTING_CLOSED),
+    }
+    register_past_kind("elections", PastKind(outcomes, _select, _describe))
 
 
 def _select(request: PageRequest) -> Q:
@@ -42,7 +49,9 @@ def _select(request: PageRequest) -> Q:
 def _describe(request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:
     is_reviewable = Exists(within(request, Election.objects.filter(pk=OuterRef("pk")), REVIEW))
     for entry, election in load_subjects(Election.objects.annotate(is_reviewable=is_reviewable), entries):
-        name = gettext("Result of the election of {day}").format(day=format_day(election.held_on, "short"))
+        is_vote = entry.verb.endswith("-round")
+        words = gettext("Election of {day}") if is_vote else gettext("Result of the election of {day}")
+        name = words.format(day=format_day(election.held_on, "short"))
         matter = Matter(name, reverse("elections:election", args=[election.pk]), election.organization_id)
         if entry.verb == CONFIRMATION and election.is_reviewable:
             revocation = reverse("elections:revocation", args=[election.pk])
