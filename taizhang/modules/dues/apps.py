@@ -10,7 +10,7 @@ class DuesConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def provide_receivers(self) -> None:
-        from taizhang.modules.dues import receivers  # noqa: F401
+        from taizhang.modules.dues import dependants, receivers  # noqa: F401
 
     def provide_import_kinds(self) -> None:
         """Register the import of dues."""

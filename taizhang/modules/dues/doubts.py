@@ -1,21 +1,22 @@
-"""Warn about dues amounts that are far from a member's usual ones.
+"""Warn about dues amounts that are far from a member's usual ones, and ask before a whole roll is withdrawn.
 
-No message quotes an amount, because that would reveal an income.
+No message quotes a member's amount, because that would reveal an income.
 """
 
 from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from django.db.models import Max
+from django.db.models import Count, Max, Sum
 
 from taizhang.core.doubts import Doubt
+from taizhang.kernel.dues.amounts import ZERO, format_yuan
 from taizhang.kernel.dues.bands import Band
 from taizhang.kernel.dues.ledger import MonthlyAssessment
 from taizhang.kernel.dues.months import Month, as_period
 from taizhang.kernel.errors import N_
 from taizhang.modules.dues.members import Member
-from taizhang.modules.dues.models import Payment
+from taizhang.modules.dues.models import Collection, Payment
 
 UNLIKE = 3  # Retiring may halve an income, whereas a quarter's amount or a slip of a digit is at least this factor.
 HIGH_INCOME = 30_000  # In yuan a month.
@@ -85,3 +86,19 @@ def _calculate_base(band: Band, amount: Decimal) -> Decimal | None:
 
 def _are_unlike(one: Decimal, other: Decimal) -> bool:
     return max(one, other) >= UNLIKE * min(one, other)
+
+
+def find_withdrawal_doubts(collection: Collection) -> Iterator[Doubt]:
+    """Yield the question whether a whole roll or sheet is to be withdrawn, which would have to be entered again."""
+    if collection.source not in (Collection.Source.ROLL, Collection.Source.SHEET):
+        return
+    payments = collection.payments.active()
+    sums = payments.aggregate(count=Count("person", distinct=True), total=Sum("amount", default=ZERO))
+    yield Doubt(
+        N_("This withdraws all that was entered together for {day}: {amount} yuan from {count} members."),
+        N_("It cannot be undone. To withdraw a single payment, open the member's page."),
+        code="dues.whole-collection",
+        day=collection.paid_on,
+        amount=format_yuan(sums["total"]),
+        count=sums["count"],
+    )

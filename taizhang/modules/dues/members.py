@@ -163,10 +163,15 @@ def load_member(person_id: UUID, on: date = date.max) -> Member:
     return load_members([person_id], on)[0]
 
 
-def load_branch(organization_id: UUID, first: date, last: date, on: date = date.max) -> list[Member]:
-    """Load the members, with their dues, who belonged to a branch on any day from `first` to `last`."""
+def load_branch(
+    organization_id: UUID, first: date, last: date, on: date = date.max, payments: QuerySet[Any] | None = None
+) -> list[Member]:
+    """Load the members, with their dues, who belonged to a branch on any day from `first` to `last`.
+
+    `on` and `payments` are passed to `load_members`.
+    """
     memberships = Membership.objects.between(first, last).filter(organization=organization_id)
-    return load_members(memberships.values("person_id"), on)
+    return load_members(memberships.values("person_id"), on, payments)
 
 
 def load_ever_members(organization_ids: Collection[UUID], on: date) -> list[Member]:

@@ -19,8 +19,10 @@ from tests.modules.dues.steps import (
     BY,
     TODAY,
     assess,
+    confirm,
     find_balance,
     find_refusal,
+    give,
     import_sheet,
     load_total,
     may,
@@ -97,8 +99,11 @@ def test_a_credit_moves_with_the_member(town, creditor):
     transfer_member(person=creditor, to=town.second, on=may(15), because="搬家", by=BY)
     assert load_member(creditor.pk).schedule.list_payable(date(2018, 7, 1), town.second.pk) == []
     assert find_refusal(refund, town.first, creditor, 250) == "credit-moved"
+    assert find_refusal(refund, town.second, creditor, 250) == "overdrawn"
+    confirm(send(town.first, 450))
+    confirm(send(town.street, 250, to=town.second))
     refund(town.second, creditor, 250)
-    assert (load_total(town.first).held, load_total(town.second).to_pass_on) == (450, -250)
+    assert [load_total(each).held for each in (town.first, town.street, town.second)] == [0, 200, 0]
 
 
 def test_no_page_shows_a_member_with_a_credit_as_owing(town):
@@ -132,6 +137,7 @@ def test_the_last_branch_refunds_what_was_paid_for_the_months_after_a_death(town
 def test_the_successor_of_a_merged_branch_refunds_the_credits_of_its_former_members(town, creditor):
     end_membership(person=creditor, on=date(2018, 3, 10), ground=Ending.DIED, by=BY)
     merge_first_branch(town)
+    give(town.other_secretary.person, 330)
     secretary = browser_of(town.other_secretary)
     address = reverse("dues:refund", args=["HJ2", creditor.pk])
     assert "1名已不在册的党员有余额待退还" in secretary.get("/dues/").text

@@ -149,15 +149,11 @@ def test_withdrawing_a_roll_withdraws_its_record_and_no_other_payment(town, memb
 
 def test_the_record_of_a_withdrawn_roll_stays_while_another_roll_uses_it(town, member):
     first = collect(town, PaymentEntry(member.pk, JANUARY))
-    collect(town, PaymentEntry(member.pk, FEBRUARY))
+    second = collect(town, PaymentEntry(member.pk, FEBRUARY))
     payments.withdraw_collection(collection=first, by=actor(town.secretary))
     assert is_record_standing(first)
-
-
-def test_withdrawing_a_colleagues_roll_leaves_their_record(town, member):
-    collection = collect(town, PaymentEntry(member.pk, JANUARY))
-    payments.withdraw_collection(collection=collection, by=actor(town.recorder))
-    assert is_record_standing(collection)
+    payments.withdraw_payment(payment=second.payments.get(), by=actor(town.recorder))
+    assert not is_record_standing(first)
 
 
 def test_a_sheet_is_imported_if_it_adds_either_an_assessment_or_a_payment(town):

@@ -29,7 +29,7 @@ from taizhang.core.repetition import build_saved_refusal, require_same
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models.person import Ending
-from taizhang.domain.records.actions.records import submit_record, withdraw_record
+from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.attendance import DUES
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.entry import RecordEntry
@@ -50,10 +50,11 @@ from taizhang.modules.dues.actions.checks import (
     mark_withdrawn,
     report_booking,
 )
+from taizhang.modules.dues.actions.records import sum_payable
 from taizhang.modules.dues.doubts import find_gift_doubts
 from taizhang.modules.dues.entries import PaymentEntry, RefundEntry, RollEntry, VoluntaryEntry
 from taizhang.modules.dues.imports import DuesSheetEntry, plan_import
-from taizhang.modules.dues.members import Member, find_with_predecessors, load_branch, load_member, load_members
+from taizhang.modules.dues.members import Member, find_with_predecessors, load_branch, load_member
 from taizhang.modules.dues.models import Assessment, Collection, Payment
 
 
@@ -164,8 +165,7 @@ def import_sheet(*, entry: DuesSheetEntry, by: Actor) -> Collection:
 def withdraw_collection(*, collection: Collection, by: Actor) -> None:
     """Withdraw a batch of dues payments (`collection`), including any assessments that were entered with it.
 
-    If the actor submitted a gathering's record along with the batch, that record is withdrawn too, provided that it
-    still awaits review and no other batch refers to it.
+    What is built on the payments, such as the month's record, is declared in `dependants.py`.
     """
     lock_account(collection.organization_id)
     lock_unwithdrawn(collection)
@@ -173,15 +173,8 @@ def withdraw_collection(*, collection: Collection, by: Actor) -> None:
     people = [person_id for rows in entries for person_id in rows.values_list("person", flat=True)]
     for rows in (*entries, Collection.objects.filter(pk=collection.pk)):
         mark_withdrawn(rows, by)
-    # The check reads the state after the withdrawal. A refusal rolls the action back.
-    _check_refunds_covered(people)
     first_day = collection.payments.aggregate(first=Min("paid_on"))["first"] or collection.paid_on
     report_booking(collection.organization_id, first_day, collection.recorded_at)
-    # A record that was submitted with a collection has the same ID.
-    is_shared = Collection.objects.active().filter(activity=collection.pk).exists()
-    own_record = Activity.objects.waiting().filter(pk=collection.pk, recorded_by_id=by.person_id).first()
-    if own_record is not None and not is_shared:
-        withdraw_record(activity=own_record, by=by)
     note(Note("dues.unrefund" if collection.source == Collection.Source.REFUND else "dues.uncollect", collection, by))
     after_balance_change(people, by)
 
@@ -195,7 +188,6 @@ def withdraw_payment(*, payment: Payment, by: Actor) -> None:
     lock_account(payment.organization_id)
     lock_unwithdrawn(payment)
     mark_withdrawn(Payment.objects.filter(pk=payment.pk), by)
-    _check_refunds_covered([payment.person_id])
     report_booking(payment.organization_id, payment.booked_on or payment.paid_on)
     note(Note("dues.unpay", payment.collection, by))
     after_balance_change([payment.person_id], by)
@@ -244,19 +236,6 @@ def _check_credit(entry: RefundEntry, member: Member, on: date) -> None:
             credit=format_yuan(credit),
             day=entry.paid_on,
         )
-
-
-def _check_refunds_covered(person_ids: Sequence[UUID]) -> None:
-    """Refuse a withdrawal after which more would have been refunded to a member than was paid."""
-    refunded = Payment.objects.active().filter(person__in=person_ids, amount__lt=0).values("person")
-    for member in load_members(refunded):
-        if sum(receipt.amount for receipt in member.ledger.receipts) < 0:
-            raise Refused(
-                N_("Some of this money has already been refunded to {name}."),
-                N_("Withdraw the refund first."),
-                code="dues.refunded",
-                name=member.name,
-            )
 
 
 def _plan_roll(entry: RollEntry, members: Mapping[UUID, Member]) -> Iterator[tuple[UUID, Month]]:
@@ -337,13 +316,6 @@ def _submit(entry: RollEntry, members: Sequence[Member], total: Decimal, by: Act
     # The record's amount due covers the payable months of all members up to the present one, and any later months that
     # were paid in advance.
     through = {payment.person_id: max(payment.through, entry.paid_on) for payment in entry.payments}
-    owed = (
-        month.owed
-        for member in members
-        if member.id in through or member.find_organization(entry.paid_on) == entry.organization_id
-        for month in member.schedule.list_payable(entry.paid_on, entry.organization_id)
-        if month.first <= through.get(member.id, entry.paid_on)
-    )
     with override(settings.LANGUAGE_CODE):
         title = gettext("Party dues of %(month)s") % {"month": in_words(as_period(entry.paid_on))}
     record = RecordEntry(
@@ -353,7 +325,7 @@ def _submit(entry: RollEntry, members: Sequence[Member], total: Decimal, by: Act
         title=title,
         held_on=entry.paid_on,
         named={},
-        dues=Dues(sum(owed, ZERO), total),
+        dues=Dues(sum_payable(members, entry.organization_id, entry.paid_on, through), total),
         decision_duty_ids=_find_earlier_duty(entry, code),
     )
     return submit_record(entry=record, by=by)

@@ -17,6 +17,7 @@ from taizhang.domain.orgs.models import Person, Placement
 from taizhang.kernel.dues.amounts import ZERO
 from taizhang.kernel.errors import Refused
 from taizhang.modules.dues.accounts import find_remittances, select_name
+from taizhang.modules.dues.actions.records import select_paid
 from taizhang.modules.dues.deciders import find_relief_obstacles, find_remittance_obstacles
 from taizhang.modules.dues.labels import describe_months, describe_payment, describe_state
 from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, may
@@ -186,6 +187,7 @@ def collection_list(request: PageRequest, code: str) -> HttpResponseBase:
     counted = rows.annotate(
         people=Count("payments__person", filter=not_withdrawn & Q(payments__amount__gt=0), distinct=True),
         amount=Sum("payments__amount", filter=not_withdrawn, default=ZERO),
+        paid_under_record=select_paid("activity"),
     )
     return _render(request, place, "collections", COLLECTION_LISTING, CollectionFilter, counted)
 

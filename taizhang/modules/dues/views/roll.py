@@ -7,11 +7,13 @@ from decimal import Decimal
 from itertools import accumulate
 from uuid import UUID
 
+from django.db import transaction
 from django.db.models import Count, Max, Sum
 from django.http import HttpResponse, QueryDict
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.doubts import report_doubts
 from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
@@ -21,6 +23,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.dues import labels
 from taizhang.modules.dues.actions import payments
 from taizhang.modules.dues.actions.checks import check_day
+from taizhang.modules.dues.doubts import find_withdrawal_doubts
 from taizhang.modules.dues.entries import PaymentEntry, RollEntry
 from taizhang.modules.dues.forms import RollForm
 from taizhang.modules.dues.lookups import COLLECT, find_entry
@@ -68,8 +71,13 @@ def roll_page(request: PageRequest, code: str) -> HttpResponse:
 
 @page(COLLECT, methods=("POST",))
 def collection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
-    """Withdraw payments that were entered together."""
-    payments.withdraw_collection(collection=find_entry(request, Collection.objects.all(), key, COLLECT), by=request.by)
+    """Withdraw payments that were entered together. A roll or a sheet cannot be restored, so the user is asked."""
+    collection = find_entry(request, Collection.objects.all(), key, COLLECT)
+    doubts = list(find_withdrawal_doubts(collection))
+    # The question comes after the action, so that nobody confirms what is then refused.
+    with transaction.atomic():
+        payments.withdraw_collection(collection=collection, by=request.by)
+        report_doubts(doubts)
     show_message(request, gettext("Withdrawn."))
     return redirect_back(request, reverse("dues:home"))
 

@@ -1,0 +1,99 @@
+"""Declare what is built on payments and receipts of dues: refunds, remittances and the month's record."""
+
+from django.db.models import F, Q, QuerySet
+
+from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
+from taizhang.kernel.errors import N_
+from taizhang.modules.dues.actions.records import find_emptied_approvals, find_stale_records, update_records
+from taizhang.modules.dues.models import Collection, Payment, Remittance
+from taizhang.modules.dues.overdrafts import Overdraft, find_overdrafts, find_uncovered_refunds
+
+
+def _select_withdrawn(keys: set[str]) -> QuerySet[Payment]:
+    return Payment.objects.filter(pk__in=keys, amount__gt=0).exclude(withdrawn_at=None)
+
+
+def _match_payers(keys: set[str]) -> Q:
+    return Q(person__in=_select_withdrawn(keys).values("person"))
+
+
+def _match_collectors(keys: set[str]) -> Q:
+    return Q(pk__in=_select_withdrawn(keys).values("organization"))
+
+
+def _match_refunders(keys: set[str]) -> Q:
+    return Q(pk__in=Collection.objects.filter(pk__in=keys).values("organization"))
+
+
+def _match_both_sides(keys: set[str]) -> Q:
+    remittances = Remittance.objects.filter(pk__in=keys)
+    return Q(pk__in=remittances.values("organization")) | Q(pk__in=remittances.values("receiver"))
+
+
+def _match_senders_of_last_year(keys: set[str]) -> Q:
+    """Match the senders of remittances that are dated in an earlier year. `remit_dues` checks the present balance."""
+    backdated = Remittance.objects.filter(pk__in=keys, sent_on__year__lt=F("recorded_at__year"))
+    return Q(pk__in=backdated.values("organization"))
+
+
+def _match_records(keys: set[str]) -> Q:
+    return Q(pk__in=Payment.objects.filter(pk__in=keys).values("collection__activity"))
+
+
+def _link_outgoings(overdraft: Overdraft) -> str:
+    return f"/dues/accounts/{overdraft.code}/{'remittances' if overdraft.has_remitted else 'collections'}/"
+
+
+declare(
+    Dependant(
+        code="dues.refunded",
+        bases=[Basis(Payment, _match_payers)],
+        find=find_uncovered_refunds,
+        policy=Refuse(N_("Some of this money has already been refunded to {rows}."), N_("Withdraw the refund first.")),
+        address=lambda refund: f"/dues/members/{refund.person_id}/",
+        label=lambda refund: refund.person.name,
+    )
+)
+# Only what takes money out is a basis, so that a balance that an earlier release left negative can be repaired.
+declare(
+    Dependant(
+        code="dues.overdrawn",
+        bases=[
+            Basis(Payment, _match_collectors),
+            Basis(Collection, _match_refunders, verbs=["dues.refund"]),
+            Basis(Remittance, _match_both_sides, verbs=["dues.reopen"]),
+            Basis(Remittance, _match_senders_of_last_year, verbs=["dues.remit", "dues.return"]),
+        ],
+        find=find_overdrafts,
+        policy=Refuse(
+            N_("More dues would be paid out than were received at {rows}."),
+            N_(
+                "First withdraw the remittance or refund, or record the money that came in. If a remittance is "
+                "confirmed, its receiver must first undo that."
+            ),
+        ),
+        address=_link_outgoings,
+        label=lambda overdraft: overdraft.name,
+    )
+)
+declare(
+    Dependant(
+        code="dues.record-approved",
+        bases=[Basis(Payment, _match_records)],
+        find=find_emptied_approvals,
+        policy=Refuse(
+            N_("The approved record {rows} would have no payment left."),
+            N_("Ask the reviewing office to undo its approval first."),
+        ),
+        address=lambda record: f"/records/{record.pk}/",
+        label=lambda record: record.title,
+    )
+)
+declare(
+    Dependant(
+        code="dues.record",
+        bases=[Basis(Payment, _match_records)],
+        find=find_stale_records,
+        policy=Follow(lambda records, by: update_records(records=records, by=by)),
+    )
+)
