@@ -115,12 +115,14 @@ def offer_help(timestamp: int) -> None:
 def end_objections(timestamp: int) -> None:
     """Every night, move assessments whose objection period has ended to their second preview.
 
-    An assessment waits until all objections to it are answered.
+    An assessment waits until all objections to it are answered. Published results are checked for later changes.
     """
     from taizhang.domain.assessments.actions.assessments import end_objection_windows
+    from taizhang.domain.assessments.actions.outdated import update_outdated_marks
 
     moment = now()
     log.info("second previews: %s", end_objection_windows(on=moment.date(), by=system_actor(moment, Channel.JOB)))
+    update_outdated_marks(by=system_actor(moment, Channel.JOB))
 
 
 @scheduled("37 16 * * *", queueing_lock="announce_year_end")

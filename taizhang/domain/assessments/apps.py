@@ -23,8 +23,12 @@ class AssessmentsConfig(AppConfig):
         register_late_share(find_late_share)
 
     def provide_receivers(self) -> None:
-        """Recalculate unpublished assessments when the false records change."""
+        """Recalculate unpublished assessments when the false records change, and mark outdated published ones."""
+        from taizhang.core.actions import register_follower
+        from taizhang.domain.assessments import dependants  # noqa: F401
         from taizhang.domain.assessments.actions.false_records import recalculate_unpublished
+        from taizhang.domain.assessments.actions.outdated import build_follower
         from taizhang.domain.records.signals import false_records_changed
 
         false_records_changed.connect(recalculate_unpublished)
+        register_follower(build_follower())

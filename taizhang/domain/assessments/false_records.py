@@ -7,6 +7,8 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
+from django.db.models import Q
+
 from taizhang.core.actor import Actor
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
@@ -45,12 +47,11 @@ class VetoQuestion:
     def is_open(self) -> bool:
         """Whether the veto for the organisation's false records needs a decision.
 
-        It needs one if none has been made, or if more false records were found after the veto was declined. An applied
-        veto needs a new decision once all the findings behind it are withdrawn.
+        It needs one if none has been made, or if more false records were found after the veto was declined.
         """
         mark = self.mark
         if mark is not None and mark.numerator:
-            return not self.count and any(row.ended_at and row.ended_at >= mark.at for row in self.rows)
+            return False
         if mark is None or not _is_by_assessor(mark):
             return self.count > 0
         return any(row.ended_at is None and row.at > mark.at for row in self.rows)
@@ -75,7 +76,21 @@ def list_veto_questions(path: str, period: Period, scheme: Scheme) -> list[VetoQ
     decisions = Mark.objects.active().filter(measure=FABRICATION, period=str(period))
     marks = {mark.organization_id: mark for mark in decisions} if groups else {}
     questions = (VetoQuestion(key, name, rows, marks.get(key)) for (key, name), rows in groups.items())
-    return [question for question in questions if question.count or question.is_open]
+    return [question for question in questions if question.count]
+
+
+def find_baseless_vetoes(among: Q) -> list[Mark]:
+    """Find the vetoes that were applied for false records, although none of their period counts as false any more.
+
+    A veto that was given while no record was named as false has another reason, and is left out.
+    """
+    baseless = []
+    for mark in Mark.objects.active().filter(among, measure=FABRICATION, numerator__gt=0):
+        named = FalseRecord.objects.in_period(Period.parse(mark.period))
+        named = named.filter(activity__organization=mark.organization_id)
+        if named.filter(at__lte=mark.at, ended_at__gte=mark.at).exists() and not named.active().exists():
+            baseless.append(mark)
+    return baseless
 
 
 def require_veto_decisions(office_id: UUID, period: Period, scheme: Scheme) -> None:

@@ -8,6 +8,9 @@ class InspectionsConfig(AppConfig):
     label = "inspections"
     default_auto_field = "django.db.models.BigAutoField"
 
+    def provide_receivers(self) -> None:
+        from taizhang.domain.inspections import dependants  # noqa: F401
+
     def provide_watches(self) -> None:
         """Register the `Watch` that tracks whether findings were corrected after a document demanded it."""
         from taizhang.domain.assignments.watches import register_watch

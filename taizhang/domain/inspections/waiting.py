@@ -32,7 +32,8 @@ def cancel_impossible_visits(by: Actor, **_signal: Any) -> None:
     """Cancel upcoming visits if the visited organisation or the inspecting office will no longer exist on that day."""
     concerned = Q(organization=OuterRef("organization")) | Q(organization=OuterRef("plan__organization"))
     ended = Placement.objects.filter(concerned, ended_before(date.max), ends_on__lt=OuterRef("visits_on"))
-    for visit in Visit.objects.coming(by.on).filter(Exists(ended)):
+    was_made = Exists(Finding.objects.active().filter(visit=OuterRef("pk")))
+    for visit in Visit.objects.coming(by.on).filter(Exists(ended), ~was_made):
         cancel_visit(visit=visit, because=in_site_language(N_("The organisation was merged or closed.")), by=by)
 
 

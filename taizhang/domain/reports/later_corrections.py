@@ -1,15 +1,19 @@
-"""Find the corrections of results that were made after a document about them was signed."""
+"""Find the corrections of results that a document about them lacks: those made after its signing, and those to come."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 
+from taizhang.core.doubts import Doubt
 from taizhang.domain.assessments.announcements import list_announced
-from taizhang.domain.assessments.models import Assessment
-from taizhang.domain.assessments.scores import compare_revisions
+from taizhang.domain.assessments.models import Assessment, Stage
+from taizhang.domain.assessments.outdated import find_example, find_proposed_corrections
+from taizhang.domain.assessments.rules import name_assessment
+from taizhang.domain.assessments.scores import compare_revisions, list_coming_changes
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.states import ReportMove
+from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period
 
 
@@ -40,3 +44,45 @@ def list_later_corrections(report: Report, on: date) -> Iterator[LaterCorrection
         changes = compare_revisions(assessment, since=min(moments) - 1)
         if count := sum(change.changes_score_or_grade and change.path.startswith(place.path) for change in changes):
             yield LaterCorrection(assessment, count, max(moments.values()))
+
+
+def list_uncorrected(report: Report, on: date, *, only_marked: bool = False) -> Iterator[Assessment]:
+    """Yield each assessment of a report's period whose results at or below the report's office await a correction.
+
+    They do if one is proposed, or if later decisions have changed them. The latter takes a calculation of all scores,
+    which `only_marked` saves for an assessment that is not marked as outdated.
+    """
+    period = Period.parse(report.period)
+    place = find_nearest_place(report.organization_id, min(period.last, on))
+    for assessment in list_announced(place, period, on):
+        if assessment.stage == Stage.LOCKED:
+            continue
+        covered = assessment.results.filter(path__startswith=place.path).values("organization")
+        is_proposed = find_proposed_corrections().filter(assessment=assessment, organization__in=covered).exists()
+        may_differ = not is_proposed and (not only_marked or find_example(assessment) is not None)
+        changes = list_coming_changes(assessment.pk, on) if may_differ else []
+        if is_proposed or any(change.path.startswith(place.path) for change in changes):
+            yield assessment
+
+
+def find_result_doubts(report: Report, on: date) -> Iterator[Doubt]:
+    """Yield the questions to ask before a report is signed or issued with results that no longer hold."""
+    if not report.citations.filter(noun="result").exists():
+        return
+    period = Period.parse(report.period)
+    for assessment in list_uncorrected(report, on):
+        yield Doubt(
+            N_("The published results of {period} await a correction, and this document states them as they are."),
+            N_("Correct {results} first, and then update the document."),
+            code="reports.results-outdated",
+            period=period,
+            results=f"{name_assessment(assessment)} (/scores/assessments/{assessment.pk}/)",
+        )
+    for correction in list_later_corrections(report, on):
+        yield Doubt(
+            N_("{count} results of {period} were corrected after this document was signed."),
+            N_("Withdraw it, and write a correction."),
+            code="reports.results-corrected",
+            period=period,
+            count=correction.count,
+        )

@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.assessments.actions.assessments import close_period
-from taizhang.domain.assessments.actions.false_records import decide_veto
+from taizhang.domain.assessments.actions.false_records import decide_veto, lift_stored_vetoes
 from taizhang.domain.assessments.false_records import FABRICATION, find_outdated_results, list_veto_questions
 from taizhang.domain.assessments.models import Deviation, Mark
 from taizhang.domain.assessments.scores import load_scheme
@@ -75,3 +75,13 @@ def test_a_result_is_outdated_by_a_later_false_record_until_two_people_correct_t
     decide(published, uncorrected, Deviation.OVERRIDE, confirmed_at=at(8, 1))
     decide(other, uncorrected, Deviation.CORRECTION, confirmed_at=at(8, 1))
     assert find_outdated_results(published, "/di/") == {uncorrected.pk: "B1"}
+
+
+def test_the_upgrade_lifts_only_a_veto_whose_false_records_were_all_cleared(gathered, scheme):
+    name_as_false(gathered.first_record)
+    name_as_false(gathered.second_record)
+    decide_for(gathered.first, applies=True)
+    kept = {decide_for(gathered.second, applies=True), *add_unrelated_marks(gathered.first)}
+    gathered.first_record.false_records.update(ended_at=at(7, 3))
+    lift_stored_vetoes(by=SEED.later(at(7, 4)))
+    assert set(Mark.objects.active()) == kept

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.core.models import AuditEntry
+from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
 from taizhang.domain.inspections.models import Cancellation, RoundKind, Visit
 from taizhang.domain.inspections.visits.actions.visits import (
     VisitEntry,
@@ -19,7 +20,7 @@ from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period, Span
 from tests.support.factories import duties
-from tests.support.factories.inspections import JUNE, cancellation, plan, round, visit
+from tests.support.factories.inspections import JUNE, cancellation, finding, plan, round, visit
 from tests.support.factories.orgs import DAY, SEED, branch, district, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -188,3 +189,11 @@ def refused_later(code: str, act, **values) -> None:
     with pytest.raises(Refused) as refusal:
         act(**values, by=LATER)
     assert refusal.value.code == code
+
+
+def test_a_visit_is_cancelled_only_after_its_findings_are_withdrawn():
+    found = finding()
+    with pytest.raises(Refused, match=f"/findings/{found.pk}/"):
+        cancel_visit(visit=found.visit, because="登记有误", by=SEED)
+    withdraw_finding(finding=found, because="登记有误", by=SEED)
+    assert cancel_visit(visit=found.visit, because="登记有误", by=SEED).visit == found.visit

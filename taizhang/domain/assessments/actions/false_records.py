@@ -4,14 +4,17 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
+from django.db.models import Exists, OuterRef, Q
+
 from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.core.reasons import MARK_REASON, require_reason
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.assessments import apply_later_decisions
-from taizhang.domain.assessments.false_records import FABRICATION, has_veto, list_assessments_of
-from taizhang.domain.assessments.models import Mark, Stage
+from taizhang.domain.assessments.false_records import FABRICATION, find_baseless_vetoes, has_veto, list_assessments_of
+from taizhang.domain.assessments.models import Mark, Result, Stage
 from taizhang.domain.assessments.rules import (
     lock_assessment,
     require_outsider,
@@ -61,10 +64,37 @@ def decide_veto(*, organization_id: UUID, period: Period, applies: bool, because
         Note("marks.give", mark, by, label=str(mark), details={"measure": FABRICATION, "period": mark.period, **values})
     )
     if applies != was_applied:
-        _notify(mark, period, by)
+        _notify(mark, period, applies, because, by)
         for assessment in closed:
             apply_later_decisions(assessment, by)
     return mark
+
+
+@action
+def lift_vetoes(*, marks: Sequence[Mark], by: Actor) -> None:
+    """Revoke vetoes whose false records were cleared, and recalculate the results that are not published yet."""
+    periods = {mark: Period.parse(mark.period) for mark in marks}
+    judging = [row for mark in marks for row in list_assessments_of(mark.organization_id, [periods[mark].last])]
+    locked = [lock_assessment(row) for row in dict.fromkeys(judging)]  # Lock all assessments before the audit trail.
+    because = in_site_language(N_("No record is named as false any more."))
+    for mark, period in periods.items():
+        mark.taken_back_at = by.at
+        mark.taken_back_by_name = by.name
+        mark.taken_back_because = because
+        mark.save(update_fields=["taken_back_at", "taken_back_by_name", "taken_back_because"])
+        note(Note("assessments.lift-veto", mark, by, label=str(mark), details={"period": mark.period}))
+        _notify(mark, period, False, because, by)
+    for assessment in locked:
+        if assessment.published_at is None:
+            apply_later_decisions(assessment, by)
+
+
+def lift_stored_vetoes(*, by: Actor) -> None:
+    """Revoke the vetoes that an earlier release kept after their findings were withdrawn, unless they are locked."""
+    locked = Result.objects.filter(
+        assessment__stage=Stage.LOCKED, assessment__period=OuterRef("period"), organization=OuterRef("organization")
+    )
+    lift_vetoes(marks=find_baseless_vetoes(Q(~Exists(locked))), by=by)
 
 
 def recalculate_unpublished(records: Sequence[Activity], by: Actor, **_signal: Any) -> None:
@@ -79,14 +109,14 @@ def recalculate_unpublished(records: Sequence[Activity], by: Actor, **_signal: A
             apply_later_decisions(assessment, by)
 
 
-def _notify(mark: Mark, period: Period, by: Actor) -> None:
+def _notify(mark: Mark, period: Period, applies: bool, because: str, by: Actor) -> None:
     key = mark.organization_id
-    outcome = N_("The veto applies") if mark.numerator else N_("The veto does not apply")
+    outcome = N_("The veto applies") if applies else N_("The veto does not apply")
     notify(
         people=holders_below(Permission.SCORES_OBJECT, path="/", on=by.on, among=[key]).get(key, []),
         kind=Kind.VETO_DECIDED,
         about=About("mark", mark.pk, period.words("zh")),
         link=f"/scores/marks/{mark.pk}/",
-        values={"outcome": Word(outcome), "because": mark.because},
+        values={"outcome": Word(outcome), "because": because},
         by=by,
     )

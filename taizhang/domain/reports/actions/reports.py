@@ -22,6 +22,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, lock_series
 from taizhang.core.cache import request_cache
+from taizhang.core.doubts import report_doubts
 from taizhang.core.reasons import require_reason
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
@@ -58,6 +59,7 @@ from taizhang.domain.reports.fields.starts import omit_needless_statement
 from taizhang.domain.reports.files import save_files
 from taizhang.domain.reports.handovers import end_handover, hand_to_issuer, notify_author_of_return, withdraw_return
 from taizhang.domain.reports.key_items import copy_open_items, create_item_duties, drop_item_duties
+from taizhang.domain.reports.later_corrections import find_result_doubts
 from taizhang.domain.reports.letterheads import find_letterhead, find_superior_name
 from taizhang.domain.reports.models import Citation, Report, ReportStep
 from taizhang.domain.reports.moves import LIFE
@@ -371,6 +373,7 @@ def sign_report(*, report: Report, signature: Signature | None = None, by: Actor
     report = lock_report(report)
     # This refuses a report in the wrong state before a number is taken.
     LIFE.after(ReportState(report.state), ReportMove.SIGN)
+    report_doubts(find_result_doubts(report, by.on))
     signature = signature or Signature()
     document: Document = unpack_document(report.content)
     drafted = read_addressing(document)
@@ -419,6 +422,7 @@ def issue_report(*, report: Report, audience: Audience, by: Actor) -> Report:
     report = lock_report(report)
     # This refuses a report in the wrong state before anything is sent.
     LIFE.after(ReportState(report.state), ReportMove.ISSUE)
+    report_doubts(find_result_doubts(report, by.on))
     report.circular = issue_circular(entry=_build_covering_circular(report, audience), by=by)
     create_item_duties(report, by)
     assign_demands(report, by)

@@ -37,7 +37,7 @@ from taizhang.domain.reports.documents import DocumentKind, count_characters, fi
 from taizhang.domain.reports.fields.scope import DocumentSubject
 from taizhang.domain.reports.files import count_changed_numbers, report_file
 from taizhang.domain.reports.handovers import NEXT_PERMISSIONS
-from taizhang.domain.reports.later_corrections import list_later_corrections
+from taizhang.domain.reports.later_corrections import list_later_corrections, list_uncorrected
 from taizhang.domain.reports.letterheads import find_letterhead
 from taizhang.domain.reports.models import BYTES, Report
 from taizhang.domain.reports.points.demands import list_demands
@@ -234,14 +234,15 @@ def _describe_report(
 def _find_corrections(request: PageRequest, report: Report, numbers: list[Any]) -> dict[str, Any]:
     """Build the template context about corrections to a report.
 
-    For a recalled report this is its replacement. For a signed report, it is the assessment results that were corrected
-    after signing.
+    For a recalled report this is its replacement. For any other, it is the assessment results that await a correction,
+    or were corrected after signing.
     """
     if report.state == ReportState.RECALLED:
         return {"successor": visible_reports(request).filter(corrects=report).first()}
-    if report.signed and any(number.noun == "result" for number in numbers):
+    if any(number.noun == "result" for number in numbers):
         return {
             "later_corrections": list(list_later_corrections(report, request.today)),
+            "uncorrected": list(list_uncorrected(report, request.today, only_marked=True)),
             "may_view_scores": policy.may(request.account, Permission.SCORES_VIEW, on=request.today),
         }
     return {}

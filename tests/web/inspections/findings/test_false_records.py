@@ -11,9 +11,11 @@ from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.actions.assessments import close_period, publish_results, publish_second_preview
 from taizhang.domain.assessments.actions.false_records import decide_veto
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark
+from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.calculation import load_frozen_calculation
 from taizhang.domain.assessments.false_records import FABRICATION, find_outdated_results
+from taizhang.domain.assessments.models import Deviation
 from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.actions.waivers import waive_duty
@@ -236,11 +238,50 @@ def test_the_veto_is_decided_before_closing_and_again_after_each_change(town, re
     decide_veto(**veto, applies=True, by=on(22))
     assert read_frozen(FABRICATION) == 1
     withdraw_finding(finding=finding, because=WHY, by=on(23))
-    with refused("assessments.veto-undecided"):
-        publish_results(assessment=assessment, by=on(24))
-    decide_veto(**veto, applies=False, by=on(24))
+    assert read_frozen(FABRICATION) == 0
     assessment = publish_results(assessment=assessment, by=on(25))
     assert not find_outdated_results(assessment, "/")
     untrue_finding(town.district, record, on(26))
     assert read_frozen(FALSE_RECORDS_MARK) == read_frozen(FABRICATION) == 0
     assert list(find_outdated_results(assessment, "/")) == [town.first.pk]
+
+
+def test_a_published_veto_ends_with_its_finding_and_the_office_is_asked_to_correct_the_results(town, record, settings):
+    def on(day, account=town.district_officer):
+        return actor(account, datetime(2019, 1, day, 1, tzinfo=UTC))
+
+    def count_lines():
+        return read_to_do(browser_of(town.district_officer)).count(f"/scores/assessments/{assessment.pk}/?changes=1")
+
+    published("default-year")
+    finding = untrue_finding(town.district, record, actor(town.district_officer, FOUND))
+    veto = decide_veto(organization_id=town.first.pk, period=YEAR, applies=True, because=WHY, by=on(2))
+    assessment = close_period(office=town.district, period=YEAR, by=on(4))
+    publish_second_preview(assessment=assessment, by=on(20))
+    assessment = publish_results(assessment=assessment, by=on(21))
+    settings.TODAY = date(2019, 1, 25)
+    assert not count_lines()
+
+    withdraw_finding(finding=finding, because=WHY, by=on(22))
+    veto.refresh_from_db()
+    assert veto.taken_back_at and count_lines()
+    assert count(FABRICATION, town.first, load_frozen_calculation(assessment).facts) == 1
+
+    proposal = propose_override(assessment=assessment, entry=OverrideEntry(Deviation.DECISIONS, WHY), by=on(23))
+    assert not count_lines()
+    colleague = grant(role=Role.DISTRICT_OFFICE, over=town.district).person.account
+    confirm_override(override=proposal, by=on(24, colleague))
+    assessment.refresh_from_db()
+    assert not count_lines()
+    assert count(FABRICATION, town.first, load_frozen_calculation(assessment).facts) == 0
+
+
+def test_a_waiting_record_that_a_finding_sent_back_awaits_review_again_once_it_is_cleared(town):
+    waiting = gathering(town)
+    district = actor(town.district_officer, FOUND)
+    finding = untrue_finding(town.district, waiting, district)
+    waiting.submission.refresh_from_db()
+    assert waiting.submission.state == "returned"
+    withdraw_finding(finding=finding, because=WHY, by=district)
+    waiting.submission.refresh_from_db()
+    assert waiting.submission.state == "submitted"
