@@ -14,6 +14,7 @@ from taizhang.modules.dues.imports import DuesSheetEntry, PlannedRow, plan_impor
 from taizhang.modules.dues.members import load_branch
 from taizhang.modules.dues.models import Assessment, Payment, Relief
 from tests.domain.orgs.merges.merging import merge, withdraw
+from tests.domain.refusals import refused
 from tests.modules.dues.rows import (
     APRIL,
     FEBRUARY,
@@ -26,6 +27,7 @@ from tests.modules.dues.rows import (
     store_lock,
     store_payment,
     store_relief,
+    store_remittance,
 )
 from tests.support.factories import dues, duties, orgs
 from tests.support.factories.orgs import FOUNDED, SEED
@@ -182,3 +184,12 @@ def test_undoing_a_merge_leaves_the_survivor_the_parts_of_their_own_divided_requ
     options = list(preview_merge(duplicate, survivor, SEED).options)
     undo_merge(merge=merge(duplicate, survivor, accepted=options), by=SEED)
     assert [relief.person for relief in Relief.objects.all()] == [survivor, survivor]
+
+
+def test_a_merge_does_not_withdraw_a_copy_whose_money_was_passed_on(namesakes):
+    kept, duplicate = namesakes
+    branch = store_payment(kept, MARCH, MARCH, 50).organization
+    store_payment(duplicate, MARCH, MARCH, 50)
+    store_remittance(branch, orgs.district())
+    with refused("dues.overdrawn"):
+        merge(duplicate, kept)
