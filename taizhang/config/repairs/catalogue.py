@@ -8,9 +8,12 @@ from taizhang.config.repairs.definitions import Repair
 from taizhang.config.repairs.files import clear_cache, erase_originals
 from taizhang.config.repairs.points import reverse_doubted_points
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
+from taizhang.domain.assessments.actions.false_records import lift_stored_vetoes
+from taizhang.domain.assessments.actions.outdated import update_outdated_marks
 from taizhang.domain.assignments.actions.demands import merge_demands
 from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
 from taizhang.domain.records.actions.doubts import mark_unshown_records
+from taizhang.modules.dues.actions.records import update_stale_records
 
 # Earlier versions noted no pending repairs, so one of their upgrades may have stopped before any of these.
 FORMAT_26 = ("notices", "0017_links_to_removed_pages")
@@ -22,4 +25,7 @@ REPAIRS = (
     Repair("unshown records", mark_unshown_records, before=FORMAT_26),
     Repair("people of applications", link_stored_applicants, before=FORMAT_26),
     Repair("repeated demands", merge_demands, before=FORMAT_26),
+    Repair("sums of dues", update_stale_records, before=FORMAT_26),
+    Repair("baseless vetoes", lift_stored_vetoes, before=FORMAT_26),
+    Repair("outdated results", update_outdated_marks, before=FORMAT_26),
 )

@@ -43,6 +43,9 @@ exempt:
   assessments.decide_veto:
     writes: assessments.Assessment assessments.FrozenFacts assessments.Result
     because: It requires the stage of a preview, which precedes the lock.
+  assessments.lift_vetoes:
+    writes: assessments.Assessment assessments.FrozenFacts assessments.Result
+    because: It calculates again only results that are not published, which precedes the lock.
   assessments.lock_results:
     writes: assessments.Assessment
     because: It sets the lock.
@@ -73,6 +76,9 @@ exempt:
   dues.take_over_dues:
     writes: dues.Remittance
     because: The remittance is dated today.
+  dues.update_records:
+    writes: records.Activity
+    because: It is given only records that no locked period shows.
   duties.await_review:
     writes: duties.DutySubmission
     because: The row counts only from the moment of its submission.

@@ -137,7 +137,7 @@ class _Tally:
 def _approval_note(gathering: SubmittedGathering, tally: _Tally, doubts: list[str] | None, by: Actor) -> Note:
     return Note(
         verb="records.approve",
-        subject=Activity(pk=gathering.id, title=gathering.title),
+        subject=Activity(pk=gathering.id, title=gathering.title, held_on=gathering.held_on),
         by=by,
         organization_id=gathering.organization_id,
         label=gathering.title,
@@ -267,7 +267,7 @@ def revoke_unsealed(gatherings: Sequence[SubmittedGathering], by: Actor) -> None
 def _undo_note(gathering: SubmittedGathering, because: str, by: Actor) -> Note:
     return Note(
         verb="records.undo",
-        subject=Activity(pk=gathering.id, title=gathering.title),
+        subject=Activity(pk=gathering.id, title=gathering.title, held_on=gathering.held_on),
         by=by,
         organization_id=gathering.organization_id,
         label=gathering.title,
