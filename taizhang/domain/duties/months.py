@@ -79,6 +79,11 @@ def find_unissued_months(on: date) -> list[Period]:
     return [month for month in list_months_in_use(on) if not any(period.contains(month) for period in periods)]
 
 
+def list_issued_periods() -> list[Period]:
+    """List the periods whose duties were issued."""
+    return _load_issuances().periods
+
+
 def is_issued(month: Period) -> bool:
     """Check whether the duties of a month were issued."""
     return any(period.contains(month) for period in _load_issuances().periods)

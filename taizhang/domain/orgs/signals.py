@@ -12,7 +12,10 @@ tenures_ended = AppSignal()
 ending_changed = AppSignal()
 # Sent with `people`, the ID of the surviving record or both IDs after an undo, and `by`, the actor.
 records_merged = AppSignal()
-# Sent with `changes`, the logged rows of an import, to which receivers add dependent rows.
+# Sent with `run`, an import of any kind that is about to be undone, and `by`, the actor. A receiver answers with a
+# context manager for the undoing, in which it can compare the data before and after.
+import_followers_wanted = AppSignal()
+# Sent with `changes`, the logged rows of an import, to which receivers add dependent rows, and `by`, the actor.
 import_undoing = AppSignal()
 import_undone = AppSignal()  # Sent with `run`, the import whose rows were removed or restored, and `by`, the actor.
 # Sent with `place`, the placement about to change, and `by`, the actor. A receiver may refuse.

@@ -1,22 +1,27 @@
 """Signal receivers that update duties and points after changes to waivers, judgements and the register."""
 
 from collections.abc import Sequence
+from contextlib import AbstractContextManager
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Model
+from django.db.models import Model, Q
 from django.dispatch import receiver
 
 from taizhang.core.actions import Note, action_finishing, consequences
 from taizhang.core.actor import Actor
 from taizhang.core.tracking import Changes
+from taizhang.core.undo import row_log
+from taizhang.domain.duties.begun_periods import find_choice, select_settled_duties
 from taizhang.domain.duties.coverage import Coverage
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.signals import duties_judged, waivers_withdrawn
-from taizhang.domain.orgs.models import Group, Membership, Post
-from taizhang.domain.records.actions.coverage import complete_covered, end_inapplicable_covered
+from taizhang.domain.orgs.models import Group, ImportRun, Membership, Organization, Post
+from taizhang.domain.orgs.signals import import_followers_wanted, import_undoing
+from taizhang.domain.records.actions.coverage import complete_covered
 from taizhang.domain.records.actions.facts import check_duties_against_facts
 from taizhang.domain.records.actions.points import update_points_of_facts, update_record_points
+from taizhang.domain.records.actions.unissuing import delete_duties, delete_duties_no_longer_required
 from taizhang.domain.records.models import Claim
 
 
@@ -38,7 +43,7 @@ def issue_covered_duties_after_register_change(changes: Changes, notes: list[Not
     """After an action changes posts or Party groups, issue the past duties that now apply as a result.
 
     This concerns only periods that an import of past records covers. The nightly job does the same after all other
-    changes to the membership register. Undoing an import of posts ends those duties again.
+    changes to the membership register.
     """
     post_ids = _list_changed(changes, Post)
     group_ids = _list_changed(changes, Group)
@@ -52,9 +57,28 @@ def issue_covered_duties_after_register_change(changes: Changes, notes: list[Not
     for rows in (posts, memberships, Group.objects.filter(pk__in=group_ids)):
         organization_ids.update(rows.values_list("organization_id", flat=True))
     with consequences(changes, notes):
-        if notes[-1].verb == "imports.undo":
-            end_inapplicable_covered(by=by)
         complete_covered(organization_ids=organization_ids, by=by)
+
+
+@receiver(import_followers_wanted, dispatch_uid="taizhang.duties-of-undone-imports")
+def follow_undoing_with_duties(run: ImportRun, by: Actor, **_signal: Any) -> AbstractContextManager[None]:
+    """Let the undoing of an import delete the duties that were issued only because of it, such as a committee's."""
+    return delete_duties_no_longer_required(run.ended_at or run.offered_at, run.title, by)
+
+
+@receiver(import_undoing, dispatch_uid="taizhang.duties-of-undone-organizations")
+def delete_settled_duties_of_undone_organizations(changes: row_log.Changes, by: Actor, **_signal: Any) -> None:
+    """Delete the duties of an import's new organisations that were waived or marked as done automatically.
+
+    Their open duties are deleted along with them, but these would prevent the undoing.
+    """
+    added_ids = changes.get(Organization._meta.label_lower, {}).get("added")
+    if not added_ids:
+        return
+    is_settled = Q(waiver__lapsed=True)
+    if choice := find_choice():
+        is_settled |= Q(pk__in=select_settled_duties(choice).values("pk"))
+    delete_duties(Duty.objects.filter(is_settled, organization__in=added_ids, standard__isnull=False), by)
 
 
 def _list_changed(changes: Changes, model: type[Model]) -> list[str]:

@@ -1,5 +1,6 @@
 """Undo a whole import, as long as no later change depends on it."""
 
+from contextlib import ExitStack
 from datetime import datetime
 
 from taizhang.core.actions import Note, action, note
@@ -11,7 +12,7 @@ from taizhang.core.undo.undoing import refuse_later_acts, undo_changes
 from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, ImportUndo, Membership, Person
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.orgs.signals import ending_changed, import_undoing, import_undone
+from taizhang.domain.orgs.signals import ending_changed, import_followers_wanted, import_undoing, import_undone
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -49,15 +50,10 @@ def undo_import(*, run: ImportRun, by: Actor) -> ImportRun:
             days=find_retention_rule("import-undo").days,
         )
     undo_record = ImportUndo.objects.get(run=run)
-    applied = AuditEntry.objects.about(run.pk).filter(verb="imports.apply").latest("number")
-    kind = IMPORT_KINDS[run.kind]
-    if kind.undo:
-        kind.undo(undo_record.changes, by)
-    else:
-        refuse_later_acts(applied, kind.built_on_by)
-        import_undoing.send(sender=ImportRun, changes=undo_record.changes)
-        undo_changes(undo_record.changes, applied.number)
-        _announce_undone_endings(undo_record.changes, by)
+    with ExitStack() as followers:
+        for _receiver, follower in import_followers_wanted.send(sender=ImportRun, run=run, by=by):
+            followers.enter_context(follower)
+        _restore_rows(run, undo_record.changes, by)
     import_undone.send(sender=ImportRun, run=run, by=by)
     undo_record.delete()
     ImportRun.objects.filter(pk=run.pk).update(**run.build_ending(ImportState.UNDONE, run.ended_at, run.because))
@@ -65,6 +61,19 @@ def undo_import(*, run: ImportRun, by: Actor) -> ImportRun:
     numbers = {"added": run.added, "changed": run.changed}
     note(Note(verb="imports.undo", subject=run, by=by, details={"kind": run.kind, "sha256": run.sha256, **numbers}))
     return run
+
+
+def _restore_rows(run: ImportRun, changes: Changes, by: Actor) -> None:
+    """Undo the `changes` of the import `run`, in the way of its kind or else from the logged rows."""
+    kind = IMPORT_KINDS[run.kind]
+    if kind.undo:
+        kind.undo(changes, by)
+        return
+    applied = AuditEntry.objects.about(run.pk).filter(verb="imports.apply").latest("number")
+    refuse_later_acts(applied, kind.built_on_by)
+    import_undoing.send(sender=ImportRun, changes=changes, by=by)
+    undo_changes(changes, applied.number)
+    _announce_undone_endings(changes, by)
 
 
 def _announce_undone_endings(changes: Changes, by: Actor) -> None:

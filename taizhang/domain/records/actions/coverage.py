@@ -1,40 +1,31 @@
-"""Issue the past duties for the months that an imported list of meetings covers, and end them if it is undone."""
+"""Issue the past duties for the months that an imported list of meetings covers, and delete them if it is undone."""
 
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Q
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.models import AuditEntry
 from taizhang.core.trusted_day import require_plausible_day
 from taizhang.domain.duties.actions.begun_periods import apply_choice, revoke_choice
-from taizhang.domain.duties.actions.clock import delete_unused_duties
 from taizhang.domain.duties.actions.issue import insert_duties
-from taizhang.domain.duties.actions.uncovered import let_uncovered_lapse, restore_uncovered, select_uncovered
 from taizhang.domain.duties.begun_periods import (
     find_choice,
     select_begun_duties,
     select_settled_duties,
-    select_unlocked_duties,
 )
 from taizhang.domain.duties.coverage import Coverage, list_months
 from taizhang.domain.duties.covered_duties import (
-    CoveredMonths,
     list_covered_ids,
-    plan_continued_duties,
-    plan_covered_duties,
 )
 from taizhang.domain.duties.models import Duty, DutyQuerySet
-from taizhang.domain.duties.months import find_first_open_year, is_issued, list_months_in_use
-from taizhang.domain.duties.obligations import PlannedDuty
+from taizhang.domain.duties.months import find_first_open_year, is_issued
 from taizhang.domain.orgs.advisory_locks import AdvisoryLock, wait_for_lock
 from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.actions.earlier_entries import count_earlier_entries
-from taizhang.domain.records.first_meetings import find_first_meetings
-from taizhang.domain.records.models import Activity, Claim
-from taizhang.kernel.workflow import State
+from taizhang.domain.records.actions.unissuing import delete_duties
+from taizhang.domain.records.required_duties import find_required_ids, plan_for_coverages
 
 
 @action
@@ -90,7 +81,7 @@ def complete_covered(*, organization_ids: Collection[UUID] | None = None, by: Ac
 
 @action
 def withdraw_covered(*, import_id: UUID, by: Actor) -> None:
-    """Delete an import's coverage after its records were withdrawn, and end the duties that only it required."""
+    """Delete an import's coverage, and the duties outside locked periods that only it required."""
     wait_for_lock(AdvisoryLock.ISSUE)
     coverage = Coverage.objects.filter(import_id=import_id).first()
     if coverage is None:
@@ -98,43 +89,17 @@ def withdraw_covered(*, import_id: UUID, by: Actor) -> None:
     coverage.delete()
     if coverage.issued_at is None:
         return
-    count = _end_duties(coverage, by)
+    count = _delete_unrequired(coverage, by)
     if choice := find_choice():
         apply_choice(choice, _select_duties(coverage) & select_begun_duties(choice.first_day), by)
     note(Note("duties.uncover", None, by, label=str(coverage), details={"count": count}))
 
 
-@action
-def end_inapplicable_covered(*, by: Actor) -> None:
-    """End the unmet duties that were issued for imported months, but no longer apply.
-
-    This happens when an import of posts is undone.
-    """
-    for coverage in Coverage.objects.issued():
-        if count := _end_duties(coverage, by) + _end_continued_duties(coverage, by):
-            note(Note("duties.uncover", None, by, label=str(coverage), details={"count": count}))
-
-
 def _issue(coverages: Sequence[Coverage], organization_ids: Collection[UUID], by: Actor) -> int:
-    planned = _plan(coverages, organization_ids, by)
-    created = insert_duties(planned, by.at)
-    created += restore_uncovered(_select_planned(select_uncovered(), planned), by)
+    created = insert_duties(plan_for_coverages(coverages, organization_ids, by.on), by.at)
     if created:
         count_earlier_entries(Duty.objects.filter(issued_at=by.at, organization__in=organization_ids), by)
     return created
-
-
-def _plan(coverages: Sequence[Coverage], organization_ids: Collection[UUID], by: Actor) -> list[PlannedDuty]:
-    covered = CoveredMonths(coverages, by.on)
-    first_meetings = find_first_meetings(organization_ids)
-    earlier = plan_covered_duties(covered, organization_ids, first_meetings, by.on)
-    return earlier + plan_continued_duties(covered, organization_ids, first_meetings, by.on)
-
-
-def _select_planned(duties: DutyQuerySet, planned: Sequence[PlannedDuty]) -> DutyQuerySet:
-    keys = {(duty.organization_id, duty.institution, duty.occurrence.key) for duty in planned}
-    rows = duties.order_by().values_list("pk", "organization_id", "institution", "occurrence")
-    return Duty.objects.filter(pk__in=[row[0] for row in rows if row[1:] in keys])
 
 
 def _select_duties(coverage: Coverage) -> DutyQuerySet:
@@ -157,40 +122,10 @@ def _revoke_choice_of_covered(by: Actor) -> None:
     count_earlier_entries(reopened, by)
 
 
-def _end_duties(coverage: Coverage, by: Actor) -> int:
-    """End the duties in the months of `coverage` that nothing requires any more, and return how many.
-
-    Duties that a record claims are kept.
-    """
+def _delete_unrequired(coverage: Coverage, by: Actor) -> int:
+    """Delete the duties that were issued for `coverage` and that nothing else requires, and return how many."""
     rows = _select_duties(coverage).values_list("pk", "first_on", "last_on")
     unissued = [key for key, first_on, last_on in rows if not any(map(is_issued, list_months(first_on, last_on)))]
-    return _end_unplanned(Duty.objects.filter(pk__in=unissued), coverage, by)
-
-
-def _end_continued_duties(coverage: Coverage, by: Actor) -> int:
-    """End the duties that were issued for later months only because of an import's `coverage`, and return how many.
-
-    Duties that are still required, or that a record counts for, are kept.
-    """
-    months = list_months_in_use(by.on)
-    if not months:
-        return 0
-    duties = Duty.objects.filter(
-        organization__in=coverage.organization_ids,
-        institution__in=coverage.institutions,
-        first_on__range=(months[0].first, months[-1].last),
-        issued_at__in=AuditEntry.objects.filter(verb="duties.cover", subject_id=None).values("at"),
-    )
-    return _end_unplanned(duties, coverage, by)
-
-
-def _end_unplanned(candidates: DutyQuerySet, coverage: Coverage, by: Actor) -> int:
-    recorded = Claim.objects.filter(duty=OuterRef("pk"), activity__in=Activity.objects.active())
-    duties = candidates.unfinished().filter(~Exists(recorded), closes_on__gte=by.on)
-    planned = _plan(list(Coverage.objects.issued()), coverage.organization_ids, by)
-    ended = select_unlocked_duties(duties.exclude(pk__in=_select_planned(duties, planned).values("pk")))
-    count = ended.count()
-    Claim.objects.filter(duty__in=ended, activity__submission__state=State.WITHDRAWN).delete()
-    delete_unused_duties(ended)
-    let_uncovered_lapse(ended, by)
-    return count
+    is_continued = Q(organization__in=coverage.organization_ids, issued_at=coverage.issued_at, standard__isnull=False)
+    duties = Duty.objects.filter(Q(pk__in=unissued) | is_continued)
+    return delete_duties(duties.exclude(pk__in=find_required_ids(duties, by.on)), by)

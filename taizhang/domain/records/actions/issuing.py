@@ -9,7 +9,6 @@ from taizhang.core.language import in_site_language
 from taizhang.core.trusted_day import require_plausible_day
 from taizhang.domain.duties.actions.begun_periods import apply_choice, revoke_choice
 from taizhang.domain.duties.actions.issue import IssueResult, issue_duties, issue_open_duties
-from taizhang.domain.duties.actions.uncovered import restore_uncovered, select_uncovered
 from taizhang.domain.duties.begun_periods import BegunChoice, Treatment, find_choice, select_begun_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.months import (
@@ -24,6 +23,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.actions.coverage import complete_covered
 from taizhang.domain.records.actions.earlier_entries import count_earlier_entries
+from taizhang.domain.records.actions.unissuing import delete_uncovered_duties
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 
@@ -33,8 +33,7 @@ def issue_period(*, period: Period, on: date, by: Actor) -> IssueResult:
     """Issue the duties of a period, and count the gatherings that are already recorded towards them."""
     require_plausible_day(by.on)
     issued = issue_duties(period=period, on=on, by=by)
-    restored = _restore_uncovered([period], by)
-    if issued.created or restored:
+    if issued.created:
         _process_new_duties(by)
     return issued
 
@@ -50,11 +49,11 @@ def issue_due_months(*, on: date, by: Actor) -> dict[Period, IssueResult]:
     wait_for_lock(AdvisoryLock.ISSUE)
     if find_first_month() is None and not Placement.objects.on(on).filter(parent__isnull=False).exists():
         return {}
+    delete_uncovered_duties(by=by)  # Their period may have been unlocked since the upgrade.
     unissued = find_unissued_months(on)
     months = [month for month in list_months_in_use(on) if month in unissued or month.contains(on)]
     issued = {month: issue_open_duties(period=month, on=on, by=by) for month in months}
-    restored = _restore_uncovered(months, by)
-    if restored or any(result.created for result in issued.values()):
+    if any(result.created for result in issued.values()):
         _process_new_duties(by)
     complete_covered(by=by)
     return issued
@@ -65,8 +64,7 @@ def issue_months(*, months: Sequence[Period], by: Actor) -> None:
     """Issue the duties of `months` that can still be recorded, and count earlier records towards them."""
     require_plausible_day(by.on)
     created = sum(issue_open_duties(period=month, on=by.on, by=by).created for month in months)
-    restored = _restore_uncovered(months, by)
-    if created or restored:
+    if created:
         _process_new_duties(by)
 
 
@@ -96,14 +94,6 @@ def choose_begun_treatment(*, treatment: Treatment, recorded: Collection[str] = 
     details = {"treatment": treatment.value, "institutions": codes, "because": because, "count": count}
     note(Note(CHOICE_VERB, None, by, label=first_day.isoformat(), details=details))
     return count
-
-
-def _restore_uncovered(periods: Sequence[Period], by: Actor) -> int:
-    """Restore the duties of `periods` that lapsed when an import was undone, and return how many."""
-    lapsed = select_uncovered()
-    return sum(
-        restore_uncovered(lapsed.filter(first_on__lte=period.last, last_on__gte=period.first), by) for period in periods
-    )
 
 
 def _process_new_duties(by: Actor) -> None:

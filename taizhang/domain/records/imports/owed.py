@@ -8,7 +8,6 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.language import active_language, in_words, join_sentences
-from taizhang.domain.duties.actions.uncovered import select_uncovered
 from taizhang.domain.duties.coverage import Coverage
 from taizhang.domain.duties.covered_duties import CoveredMonths, plan_covered_duties
 from taizhang.domain.duties.models import Duty
@@ -36,8 +35,7 @@ def plan_new_duties(coverage: Coverage, rows: Sequence[MeetingRow], on: date) ->
     planned = plan_covered_duties(covered, coverage.organization_ids, first_meetings, on)
 
     duties = Duty.objects.filter(organization__in=coverage.organization_ids, institution__in=coverage.institutions)
-    duties = duties.exclude(pk__in=select_uncovered().values("pk")).order_by()
-    issued = set(duties.values_list("organization_id", "institution", "occurrence"))
+    issued = set(duties.order_by().values_list("organization_id", "institution", "occurrence"))
     of_kinds = [duty for duty in planned if duty.institution in coverage.institutions]
     new = [duty for duty in of_kinds if (duty.organization_id, duty.institution, duty.occurrence.key) not in issued]
     return list(leave_out_locked(new, lambda duty: (duty.organization_id, duty.occurrence.due_on)))

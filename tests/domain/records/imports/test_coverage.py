@@ -8,9 +8,11 @@ from types import SimpleNamespace
 import pytest
 
 from taizhang.core.actor import Actor, Channel
+from taizhang.core.language import in_site_language
 from taizhang.core.trusted_day import trust_day
+from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.begun_periods import Treatment
-from taizhang.domain.duties.models import Duty, affects_light
+from taizhang.domain.duties.models import Duty, Waiver, affects_light
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
@@ -22,11 +24,13 @@ from taizhang.domain.records.actions.coverage import issue_covered
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.imports import approve_imported
 from taizhang.domain.records.actions.issuing import choose_begun_treatment, issue_due_months, issue_period
+from taizhang.domain.records.actions.unissuing import REASON, delete_uncovered_duties
 from taizhang.domain.records.comparisons import approvals, records
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.periods import Period
 from tests.domain.imports.offering import sheet
 from tests.domain.refusals import refused
+from tests.domain.second_looks.helpers import store_seal
 from tests.support.factories import duties
 from tests.support.factories.meeting_lists import BRANCH, meeting, offer, take
 from tests.support.scenarios.district import actor
@@ -140,7 +144,7 @@ def test_undoing_ends_the_covered_duties_until_they_are_issued_again(county, is_
         approve(county.township)
     undo_import(run=run, by=county.office)
     assert list_earlier(county.first) == list_earlier(county.second) == {}
-    assert Duty.objects.filter(occurrence="2018-M05").exists() is is_approved
+    assert not Duty.objects.filter(last_on__lt=date(2018, 9, 1)).exists()
 
     later = county.office.later(SEPTEMBER.replace(day=8))
     take(held("主题党日", 4), later)
@@ -149,6 +153,28 @@ def test_undoing_ends_the_covered_duties_until_they_are_issued_again(county, is_
     assert list_earlier(county.first)["L05"] == ["M04", "M05"]
     assert list_earlier(county.first, Duty.objects.met()) == {"L05": ["M04"]}
     assert [*records(), *approvals()] == []
+
+
+def test_a_waiver_holds_the_import_until_it_is_revoked(county):
+    run = take(list_summer(), county.office)
+    duty = Duty.objects.get(organization=county.second, institution="L05", occurrence="2018-M05")
+    waive_duty(duty=duty, because="支部书记住院", by=county.office)
+    with refused("undo.built-on"):
+        undo_import(run=run, by=county.office)
+    withdraw_waiver(duty=duty, because="误操作，撤销免办", by=county.office)
+    undo_import(run=run, by=county.office)
+    assert not Duty.objects.filter(pk=duty.pk).exists()
+
+
+def test_the_upgrade_deletes_what_an_undone_import_left_waived_outside_locked_periods(county):
+    take(list_summer(), county.office)
+    missed = Duty.objects.filter(organization=county.second, institution="L05", last_on__lt=date(2018, 9, 1))
+    for month, because in (("M05", REASON), ("M06", REASON), ("M07", "The rules have changed.")):
+        duty = missed.get(occurrence=f"2018-{month}")
+        Waiver.objects.create(duty=duty, because=in_site_language(because), lapsed=True, at=SEPTEMBER)
+    store_seal(county.second, "2018-M06", SEPTEMBER)
+    delete_uncovered_duties(by=county.office)
+    assert list_earlier(county.second, missed) == {"L05": ["M04", "M06", "M07", "M08"]}
 
 
 def list_committee_months(organization, rows):
@@ -179,7 +205,7 @@ def test_a_committee_that_is_registered_later_gets_its_duties_and_their_meetings
     assert list_committee_months(county.second, Duty.objects.met()) == [5, 6, 8, *range(9, month)]
 
 
-def test_a_committee_from_an_import_of_posts_takes_its_unmet_duties_along_when_that_is_undone(county):
+def test_a_committee_from_an_import_of_posts_takes_its_duties_along_when_that_is_undone(county):
     take([*held("支委会", 5, by=SECOND), *held("支委会", 6)], county.office)
     posts = sheet(
         [["姓名", "所在党支部", "党内职务"], ["HJ2党员1", SECOND, "组织委员"], ["HJ2党员2", SECOND, "宣传委员"]]
@@ -191,7 +217,7 @@ def test_a_committee_from_an_import_of_posts_takes_its_unmet_duties_along_when_t
     import_runs.apply_in_transaction(run=run, **given)
     assert list_committee_months(county.second, Duty.objects.owed()) == [5, 6, 9]
     undo_import(run=run, by=county.office)
-    assert list_committee_months(county.second, Duty.objects.owed()) == [5]
+    assert list_committee_months(county.second, Duty.objects.all()) == []
     assert list_committee_months(county.first, Duty.objects.owed()) == [5, 6, 9]
 
 
