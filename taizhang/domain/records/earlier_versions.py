@@ -9,15 +9,18 @@ from uuid import UUID
 
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.records.attendance import RecordRequirements
+from taizhang.domain.records.differences import COUNTED
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.entry import Absence, Headcount, RecordEntry
 from taizhang.domain.records.models import Activity, Presence
 
+RESTORABLE = (*COUNTED, "title", "place", "chair", "lecturer", "topics", "minutes", "guest_names", "theme", "served")
+
 
 def build_entry(activity: Activity, snapshot: Mapping[str, Any]) -> RecordEntry:
-    """Build an entry for `activity` with the title and the `COUNTED` parts from `snapshot`.
+    """Build an entry for `activity` with the `RESTORABLE` parts from `snapshot`, which comes from `take_snapshot`.
 
-    All other values are the record's current ones. The snapshot comes from `take_snapshot`.
+    Its decisions, votes, files and guests from the register are the record's current ones.
     """
     held_on = date.fromisoformat(snapshot["held_on"])
     headcount = Headcount(*snapshot["headcount"]) if snapshot["headcount"] else None
@@ -26,9 +29,18 @@ def build_entry(activity: Activity, snapshot: Mapping[str, Any]) -> RecordEntry:
     if pack and not RecordRequirements.of(pack, snapshot["institutions"]).roll:
         # Without a roll, as for a talk, only those who are named took part.
         came.update(activity.attendances.filter(presence=Presence.PRESENT).values_list("person_id", flat=True))
+    guests = frozenset(activity.attendances.filter(guest=True).values_list("person_id", flat=True))
     return replace(
         RecordEntry.of(activity),
         title=snapshot["title"],
+        place=snapshot["place"],
+        chair_id=UUID(snapshot["chair"]) if snapshot["chair"] else None,
+        lecturer=snapshot["lecturer"],
+        topics=snapshot["topics"],
+        minutes=snapshot["minutes"],
+        guest_names=snapshot["guest_names"],
+        theme=snapshot["theme"],
+        served=None if snapshot["served"] == "" else snapshot["served"],
         held_on=held_on,
         starts_at=_read_time(snapshot["starts_at"]),
         ends_at=_read_time(snapshot["ends_at"]),
@@ -36,7 +48,8 @@ def build_entry(activity: Activity, snapshot: Mapping[str, Any]) -> RecordEntry:
         headcount=headcount,
         update_roll=headcount is None and Headcount.of(activity) is not None,
         absences={UUID(key): Absence(*absence) for key, absence in snapshot["absent"].items()},
-        came=frozenset(came),
+        came=frozenset(came - guests),
+        guests=guests,
         named=None if headcount and not snapshot["named"] else _read_named(snapshot["named"]),
         dues=Dues(*(Decimal(amount) if amount else None for amount in snapshot["dues"])),
         decision_duty_ids=tuple(map(UUID, snapshot["duties"])),

@@ -25,6 +25,8 @@ from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.outcomes import Outcome, build_outcome_filters
 from taizhang.domain.duties.seals import Seal, list_seals
 from taizhang.domain.orgs.models import ImportRun, Placement
+from taizhang.domain.records.actions.source_changes import OWN_RELATIONS
+from taizhang.domain.records.actions.withdrawing import is_referred_to
 from taizhang.domain.records.corrections import Correction, CorrectionQuerySet, CorrectionState
 from taizhang.domain.records.differences import COUNTED
 from taizhang.domain.records.false_records import is_false
@@ -176,8 +178,14 @@ def find_unjudged_listed_corrections() -> CorrectionQuerySet:
 
 
 def find_unjudged_listed_withdrawals() -> ActivityQuerySet:
-    """Find the records withdrawn by imports that have no verdict yet, with the import's id as `list_id`."""
-    return find_listed_withdrawals().filter(~has_verdict_on_import("list_id"), ~_is_locked("organization", "held_on"))
+    """Find the records that imports without a verdict have withdrawn or ask to withdraw, with `list_id`.
+
+    A request lapses while a finding or the like refers to its record.
+    """
+    records = find_listed_withdrawals().filter(
+        ~has_verdict_on_import("list_id"), ~_is_locked("organization", "held_on")
+    )
+    return records.filter(Q(submission__state=State.WITHDRAWN) | ~is_referred_to(apart_from=OWN_RELATIONS))
 
 
 def list_organizations(import_id: UUID) -> set[UUID]:

@@ -10,7 +10,6 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict
 from taizhang.domain.cases.queries import find_offices
-from taizhang.domain.records.models import Activity
 from taizhang.domain.second_looks.actions import objections
 from taizhang.domain.second_looks.actions.quarters import answer_quarter
 from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict
@@ -83,11 +82,7 @@ def verdict(request: PageRequest, key: UUID) -> HttpResponse:
 def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Withdraw a verdict, and redirect to the record or batch that it was about."""
     look = objections.withdraw_look(find_look(request, key), request.by)
-    if Activity.objects.waiting().filter(second_looks=look.pk).exists():
-        message = gettext("The verdict has been revoked. The record must be approved again; you can do so now.")
-    else:
-        message = gettext("The verdict has been revoked.")
-    show_message(request, message)
+    show_message(request, gettext("The verdict has been revoked."))
     lead_to_corrections(request, look)
     return see_other(look.get_absolute_url())
 

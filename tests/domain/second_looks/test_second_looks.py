@@ -193,8 +193,8 @@ def test_a_verdict_counts_against_the_nearest_office_for_which_the_approver_work
     assert judge(branch.approved(held_on=date(2018, 5, 15)), Verdict.OVERTURNED).reviewer == street
 
 
-@pytest.mark.parametrize(("is_mended", "state"), [(False, "submitted"), (True, "returned")])
-def test_a_withdrawn_overturning_lets_the_record_wait_unless_the_branch_corrects_it(branch, is_mended, state):
+@pytest.mark.parametrize(("is_mended", "state"), [(False, "approved"), (True, "returned")])
+def test_a_withdrawn_overturning_restores_the_approval_unless_the_branch_corrects_the_record(branch, is_mended, state):
     record = branch.approved()
     look = judge(record, Verdict.OVERTURNED)
     if is_mended:

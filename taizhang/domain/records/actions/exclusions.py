@@ -3,37 +3,51 @@
 They run inside the action that records the verdict, which checks the permissions.
 """
 
+import json
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.doubts import collect_doubts
+from taizhang.core.doubts import collect_doubts, listen_for_doubts
 from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import CORRECTION_ANSWER
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.records.actions.correcting import correct_record
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.notices.actions.notifications import withdraw_notices
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.records.actions.correcting import correct_record, try_correction
 from taizhang.domain.records.actions.corrections import accept_correction, find_decision_obstacle
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.records import Snapshot, take_snapshot
 from taizhang.domain.records.actions.reviews import approve_records, revoke_unsealed, undo_effects
 from taizhang.domain.records.actions.withdrawing import withdraw_records
-from taizhang.domain.records.corrections import CorrectionQuerySet, CorrectionState
-from taizhang.domain.records.differences import COUNTED
-from taizhang.domain.records.earlier_versions import build_entry
+from taizhang.domain.records.corrections import Correction, CorrectionQuerySet, CorrectionState
+from taizhang.domain.records.differences import COUNTED, dump
+from taizhang.domain.records.earlier_versions import RESTORABLE, build_entry
 from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.imports.meeting_list import BATCH
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.queries import load_gatherings
 from taizhang.domain.reviews.actions.transitions import apply_moves, restore_submissions
 from taizhang.domain.reviews.models import Step, Submission
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.workflow import Move, State
 
 REVISION = "records.revise"
+WAITING_AGAIN = {
+    "state": CorrectionState.WAITING,
+    "answer": "",
+    "decided_at": None,
+    "decided_by_id": None,
+    "decided_by_name": "",
+}
 
 
 @action
@@ -80,6 +94,34 @@ def accept_corrections(*, corrections: CorrectionQuerySet, answer: DoubtAnswer, 
 
 
 @action
+def reopen_corrections(*, corrections: CorrectionQuerySet, accepted_at: datetime, because: str, by: Actor) -> None:
+    """Undo `accept_corrections`: the records get all their earlier values back, and the requests wait again.
+
+    Refuse if a record is no longer approved, has another open request, or was changed again in one of these values.
+    """
+    accepted = corrections.filter(state=CorrectionState.ACCEPTED, decided_at=accepted_at)
+    for correction in accepted.select_related("activity").order_by("activity__held_on", "id"):
+        activity = correction.activity
+        Submission.objects.select_for_update().get(pk=activity.submission_id)
+        activity.refresh_from_db()
+        requested = take_snapshot(activity)
+        earlier = _read_version_before(correction, requested)
+        _restore_version(correction, earlier, because, by)
+
+        activity.refresh_from_db()
+        entry = build_entry(activity, requested)
+        if requested["duties"] != earlier["duties"]:  # The duties are chosen by default again, as for the request.
+            entry = replace(entry, decision_duty_ids=())
+        with listen_for_doubts(lambda _doubts: None):
+            difference = try_correction(activity=activity, entry=entry, stated_at=correction.stated_at, by=by)
+        Correction.objects.filter(pk=correction.pk).update(
+            **WAITING_AGAIN, entry=dump(entry), difference=dump(difference), ended_at=None, ended_by_name=""
+        )
+        withdraw_notices(kind=Kind.CORRECTION_ACCEPTED, about_ids=[activity.pk])
+        note(Note("records.restore-values", activity, by, details={"because": because}))
+
+
+@action
 def revert_corrections(*, corrections: CorrectionQuerySet, because: str, by: Actor) -> None:
     """Undo the accepted `corrections` for those values of their records that affect duties and scores.
 
@@ -108,10 +150,61 @@ def reapply_corrections(*, corrections: CorrectionQuerySet, reverted_at: datetim
     returned = corrections.filter(state=CorrectionState.RETURNED, decided_at=reverted_at)
     for activity in Activity.objects.filter(corrections__in=returned):
         note(Note("records.request-correction", activity, by, details={"because": because}))
-    returned.update(state=CorrectionState.WAITING, answer="", decided_at=None, decided_by_id=None, decided_by_name="")
+    returned.update(**WAITING_AGAIN)
     stated = dict(corrections.order_by("stated_at").values_list("activity_id", "stated_at"))
     for activity in _find_correctable(corrections):
         _undo_revisions(activity, [reverted_at], stated[activity.pk], because, by)
+
+
+def _read_version_before(correction: Correction, current: Snapshot) -> Snapshot:
+    """Return the snapshot of a record without its accepted `correction`, or refuse if later work rests on that."""
+    activity = correction.activity
+    revisions = AuditEntry.objects.filter(verb=REVISION, subject_id=activity.pk, at=correction.decided_at)
+    details = revisions.latest("number").details
+    changed = details["before"].keys() & {*RESTORABLE, "chair_name"}
+    # The duties of a record also change when they are issued.
+    is_changed_again = any(_mask(current[name]) != _mask(details["after"][name]) for name in changed - {"duties"})
+    if is_changed_again or activity.corrections.open().exists() or not activity.corrections.in_force().exists():
+        raise Refused(
+            N_("The verdict accepted a correction of {record}, and this record has been changed again since."),
+            N_("Undo the later change first, or correct the record on its page."),
+            code="undo.built-on",
+            record=f"{activity.title} (/records/{activity.pk}/)",
+        )
+    earlier = current | {name: details["before"][name] for name in changed}
+    earlier["duties"] = sorted(map(str, Duty.objects.filter(pk__in=earlier["duties"]).values_list("pk", flat=True)))
+    return earlier
+
+
+def _mask(value: object) -> str:
+    """Write a part of a snapshot as text, with identity and telephone numbers masked as in the audit trail."""
+    return mask_numbers(json.dumps(value, sort_keys=True, ensure_ascii=False))
+
+
+def _restore_version(correction: Correction, earlier: Snapshot, because: str, by: Actor) -> None:
+    """Rewrite a record as `earlier`, which counts as recorded when it did before the accepted `correction`."""
+    activity = correction.activity
+    first_moment = activity.completed_at or activity.recorded_at
+    restated_at = _find_last_restatement(correction)
+    activity.claims.filter(stated_at=correction.stated_at).update(stated_at=restated_at)
+    Activity.objects.filter(pk=activity.pk).update(chair_name=earlier["chair_name"])
+    entry = build_entry(activity, earlier)
+    answer = DoubtAnswer(activity.doubt_answer or because)
+    with collect_doubts():  # These values were confirmed when they were entered.
+        correct_record(activity=activity, entry=entry, stated_at=restated_at or first_moment, answer=answer, by=by)
+    activity.claims.filter(stated_at=first_moment).update(stated_at=None)
+
+
+def _find_last_restatement(correction: Correction) -> datetime | None:
+    """Return when the last correction before `correction` was requested that gave its record other duties."""
+    revisions = AuditEntry.objects.filter(
+        verb=REVISION, subject_id=correction.activity_id, details__before__has_key="duties"
+    )
+    earlier = correction.activity.corrections.filter(
+        state=CorrectionState.ACCEPTED, at__lt=correction.at, decided_at__in=revisions.values("at")
+    )
+    moment: datetime | None = earlier.values_list("stated_at", flat=True).last()
+    return moment
 
 
 def _find_correctable(corrections: CorrectionQuerySet) -> ActivityQuerySet:

@@ -23,7 +23,13 @@ from taizhang.domain.records.actions.outcomes import update_duty_outcomes
 from taizhang.domain.records.actions.points import update_record_points
 from taizhang.domain.records.actions.records import submit_records
 from taizhang.domain.records.actions.reviews import ApprovalResult, approve_records
-from taizhang.domain.records.actions.source_changes import correct_listed, remember_rows, withdraw_unlisted
+from taizhang.domain.records.actions.source_changes import (
+    correct_listed,
+    end_withdrawal_requests,
+    remember_rows,
+    withdraw_or_request,
+    withdraw_unlisted,
+)
 from taizhang.domain.records.actions.withdrawing import is_referred_to, refuse_higher_approvals, withdraw_records
 from taizhang.domain.records.imports.changes import SourceChanges
 from taizhang.domain.records.imports.meeting_list import BATCH
@@ -69,13 +75,14 @@ def apply_source_changes(*, changes: SourceChanges, by: Actor) -> None:
     A record that now belongs to another organisation is withdrawn here, and imported again for that one.
     """
     for withdrawal in changes.withdrawals:
-        withdraw_unlisted(activity_id=withdrawal.meeting.id, by=by)
+        withdraw_or_request(activity_id=withdrawal.meeting.id, by=by)
     for change in changes.corrections:
         if change.is_moved:
             withdraw_unlisted(activity_id=change.meeting.id, by=by)
         else:
             correct_listed(change=change, by=by)
     remember_rows(changes.remembered)
+    end_withdrawal_requests(changes.listed_ids, by)
 
 
 @action
@@ -154,8 +161,9 @@ def _refuse_built_on(records: ActivityQuerySet) -> None:
     if used is not None:
         raise Refused(
             N_("This import cannot be undone, because “{title}” of {held_on} has since been changed or built on."),
-            N_("Return the wrong records one by one instead."),
+            N_("Undo that on the record's page ({address}), or return the wrong records one by one."),
             code="undo.built-on",
             title=used.title,
             held_on=used.held_on,
+            address=f"/records/{used.pk}/",
         )

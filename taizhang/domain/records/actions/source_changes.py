@@ -1,11 +1,11 @@
 """Updating imported records from a later version of their list, through the same actions as manual changes."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from uuid import UUID
 
-from taizhang.core.actions import action
-from taizhang.core.actor import Actor
+from taizhang.core.actions import Note, action, attempt, note
+from taizhang.core.actor import Actor, system_actor
 from taizhang.core.doubts import collect_doubts
 from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
@@ -15,13 +15,19 @@ from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.records.actions.completion import is_completable
 from taizhang.domain.records.actions.corrections import preview_correction, request_correction, withdraw_correction
 from taizhang.domain.records.actions.records import revise_record
-from taizhang.domain.records.actions.withdrawing import is_referred_to, refuse_higher_approvals, withdraw_records
+from taizhang.domain.records.actions.withdrawing import (
+    find_higher_approval,
+    is_referred_to,
+    refuse_higher_approvals,
+    withdraw_records,
+)
 from taizhang.domain.records.attendance import AttendanceMark, load_roll
 from taizhang.domain.records.corrections import CorrectionState
 from taizhang.domain.records.differences import load
 from taizhang.domain.records.doubts import is_empty
 from taizhang.domain.records.entry import Absence, RecordEntry
 from taizhang.domain.records.imports.differences import HISTORY_NAMES, PEOPLE, RecordChange
+from taizhang.domain.records.imports.later_changes import RELISTING_VERB, REQUEST_VERB, find_requested_withdrawals
 from taizhang.domain.records.imports.meeting_list import BATCH
 from taizhang.domain.records.imports.recognition import Pair
 from taizhang.domain.records.models import Activity, Presence
@@ -89,6 +95,27 @@ def withdraw_unlisted(*, activity_id: UUID, by: Actor) -> None:
             values={"because": because},
             by=by,
         )
+
+
+@action
+def withdraw_or_request(*, activity_id: UUID, by: Actor) -> None:
+    """Withdraw an imported record that a later list no longer has.
+
+    If a higher office has approved the record, it stays until the district office accepts that list.
+    """
+    records = Activity.objects.filter(pk=activity_id)
+    if find_higher_approval(records, by) is None:
+        withdraw_unlisted(activity_id=activity_id, by=by)
+        return
+    with attempt():  # Nothing is requested that the verdict could not do.
+        withdraw_unlisted(activity_id=activity_id, by=system_actor(by.at, by.channel))
+    note(Note(REQUEST_VERB, records.get(), by))
+
+
+def end_withdrawal_requests(activity_ids: Collection[UUID], by: Actor) -> None:
+    """End the requests to withdraw any of the records that a list has again. Call this inside an action."""
+    for activity in find_requested_withdrawals().filter(pk__in=activity_ids):
+        note(Note(RELISTING_VERB, activity, by))
 
 
 def remember_rows(pairs: Iterable[Pair]) -> None:

@@ -17,6 +17,7 @@ from taizhang.domain.records.actions.reviews import revoke_unsealed, undo_effect
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.queries import load_gatherings
 from taizhang.domain.reviews.actions.transitions import withdraw_submissions
+from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
 
 # Rows of these relations only check a record, so they do not prevent its withdrawal.
@@ -51,15 +52,22 @@ def is_referred_to(apart_from: Collection[str] = ()) -> Q:
 
 
 def refuse_higher_approvals(records: ActivityQuerySet, by: Actor) -> None:
-    """Refuse if any of `records` was approved by an office above that of `by`.
+    """Refuse if any of `records` was approved by an office above that of `by`."""
+    if refusal := find_higher_approval(records, by):
+        raise refusal
+
+
+def find_higher_approval(records: ActivityQuerySet, by: Actor) -> Refused | None:
+    """Return the refusal to undo an approval of `records` by an office above that of `by`, or None if there is none.
 
     Only one record is checked for each reviewer and time of approval.
     """
     authority = Authority(by, Permission.RECORDS_REVIEW)
     if not authority.has_office_above:
-        return
+        return None
     decision = ("submission__decided_by_id", "submission__decided_at")
     approvals = records.approved().order_by(*decision).distinct(*decision).values_list("organization_id", *decision)
     for organization_id, decider_id, decided_at in approvals:
         if refusal := authority.find_higher_decision(organization_id, decider_id, decided_at):
-            raise refusal
+            return refusal
+    return None

@@ -17,13 +17,15 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.doubts import listen_for_doubts
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
-from taizhang.domain.records.actions.source_changes import correct_listed, withdraw_unlisted
+from taizhang.domain.records.actions.source_changes import correct_listed, withdraw_or_request, withdraw_unlisted
+from taizhang.domain.records.actions.withdrawing import find_higher_approval
 from taizhang.domain.records.imports.differences import PEOPLE, RecordChange, find_changes, list_restated_parts
 from taizhang.domain.records.imports.entries import ListedMeeting
 from taizhang.domain.records.imports.meeting_list import BATCH, MeetingList, MeetingRow
 from taizhang.domain.records.imports.recognition import Pair, Recognition
 from taizhang.domain.records.imports.rolls import RollBuilder
 from taizhang.domain.records.imports.stored_meetings import StoredMeeting
+from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
 
 CHANGED = "changed"
@@ -46,6 +48,7 @@ class Withdrawal:
     meeting: StoredMeeting
     row: MeetingRow | None = None
     obstacle: str = ""  # Why the record cannot be withdrawn, or "" if it can.
+    awaits_verdict: bool = False  # A higher office has approved the record, so the verdict on the list decides.
 
 
 @dataclass(slots=True)
@@ -64,6 +67,12 @@ class SourceChanges:
     added: list[ListedMeeting] = field(default_factory=list)  # These rows need new records after all.
     # Pairs in which the record stays unchanged but stores the new row as its source.
     remembered: list[Pair] = field(default_factory=list)
+
+    @property
+    def listed_ids(self) -> set[UUID]:
+        """The IDs of the stored records whose meetings the list has."""
+        changed = (change.meeting.id for change in (*self.corrections, *self.declined_corrections))
+        return {*changed, *(meeting.id for _listed, meeting in self.remembered)}
 
 
 class ChangePlanner:
@@ -153,8 +162,10 @@ class ChangePlanner:
             is_wanted = answer in (WITHDRAW, "") or (answer == LEFT_OUT and withdrawal.row is not None)
             if is_wanted and answer:
                 withdrawal.obstacle = _dry_run(
-                    partial(withdraw_unlisted, activity_id=withdrawal.meeting.id, by=self._by)
+                    partial(withdraw_or_request, activity_id=withdrawal.meeting.id, by=self._by)
                 )
+                record = Activity.objects.filter(pk=withdrawal.meeting.id)
+                withdrawal.awaits_verdict = find_higher_approval(record, self._by) is not None
             if is_wanted and not withdrawal.obstacle:
                 self._result.withdrawals.append(withdrawal)
             else:
@@ -179,7 +190,8 @@ class ChangePlanner:
     def _word_withdrawal_question(self, withdrawals: Sequence[Withdrawal]) -> Question:
         text = gettext(
             "Some meetings of an earlier list are missing from this one, or are left out of it. Should their records "
-            "be withdrawn? They then count for no duty, even if they were approved."
+            "be withdrawn? They then count for no duty. If a higher office approved one, the verdict on this list "
+            "decides."
         )
         options = {WITHDRAW: gettext("Withdraw the records")}
         has_both = len({withdrawal.row is None for withdrawal in withdrawals}) > 1

@@ -88,6 +88,8 @@ def _build_withdrawal_line(
     kinds = plan.kinds.describe(code for code in plan.kinds.rules if code in meeting.kinds)
     subject = SEPARATOR.join((plan.names[meeting.organization_id], str(meeting.held_on), kinds))
     outcome = gettext("The record is withdrawn") if effect is Effect.ENDED else gettext("The record stays")
+    if effect is Effect.ENDED and withdrawal.awaits_verdict:
+        outcome = gettext("The record is withdrawn once this list is accepted")
     if row is None:
         ground = gettext("An earlier list had this meeting, and this one lacks it.")
         return ResultLine(effect, subject, outcome, withdrawal.obstacle or ground)

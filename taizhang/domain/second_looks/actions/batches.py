@@ -4,7 +4,7 @@ A batch is an import of earlier meetings, or one organisation's quarter (see `se
 stored row of a verdict, a `QuarterLook`, even for an import. `judge_batch` gives one of three answers:
 
 * `LATE` accepts the records. For an import, it issues the duties that the import covers, accepts its corrections and
-  approves its records.
+  the withdrawals that it requests, and approves its records.
 * `ON_TIME` does the same, and also "excuses" late duties, so that they count as on time.
 * `NOT_ACCEPTED` excludes the records and reverts the corrections. For an import, it also restores the records that the
   import had withdrawn.
@@ -16,10 +16,11 @@ these. A new effect of a verdict needs its reversal there. A "sealed" duty lies 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from uuid import UUID
 
 from django.conf import settings
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.functions import TruncDate
 from django.db.models.lookups import LessThan
 from django.utils.text import Truncator
@@ -40,23 +41,27 @@ from taizhang.domain.duties.timeliness import select_recording_deadline
 from taizhang.domain.orgs.advisory_locks import AdvisoryLock, wait_for_lock
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.orgs.waiting import find_current_offices
+from taizhang.domain.records.actions.correcting import CORRECTION_REASON
 from taizhang.domain.records.actions.coverage import issue_covered, withdraw_covered
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.exclusions import (
     accept_corrections,
     exclude_records,
     reapply_corrections,
+    reopen_corrections,
     restore_records,
     revert_corrections,
     revoke_approvals,
 )
 from taizhang.domain.records.actions.imports import approve_imported
+from taizhang.domain.records.actions.source_changes import WITHDRAWAL_REASON, withdraw_unlisted
 from taizhang.domain.records.claims import MAY_COUNT, select_stated_moment
 from taizhang.domain.records.corrections import Correction, CorrectionQuerySet
 from taizhang.domain.records.imports.later_changes import find_records_changed_by_import
 from taizhang.domain.records.imports.queries import IS_ACCEPTED, find_imported
 from taizhang.domain.records.imports.reviewing import is_addressed_to_district
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim
+from taizhang.domain.reviews.models import Step
 from taizhang.domain.reviews.objections import AWAITS_ANSWER
 from taizhang.domain.second_looks import batches
 from taizhang.domain.second_looks.actions.verdicts import own_record_error, require_not_withdrawn
@@ -67,6 +72,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
+from taizhang.kernel.workflow import Move, State
 
 NOT_ACCEPTED = N_("Not accepted in a second look: {reason}")
 WITHDRAWN = N_("The verdict has been revoked.")
@@ -122,18 +128,13 @@ def withdraw_batch_verdict(*, look: QuarterLook, party_id: UUID | None = None, b
     looks = list(find_given_together(look, party_id).filter(withdrawn_at=None))
     require_unsealed(_list_judged_duties(look, looks), look.at)
     records = _find_records(looks)
-    because = in_site_language(WITHDRAWN)
     if look.answer == BatchAnswer.NOT_ACCEPTED:
-        # The records of other imports are those that this import had withdrawn, and that the verdict restored.
-        is_own = Q(import_id=look.import_id) if look.import_id else Q()
-        if look.import_id:
-            exclude_records(records=records.exclude(is_own), because=because, by=by)
-        restore_records(records=records.filter(is_own), excluded_at=look.at, because=because, by=by)
-        reapply_corrections(corrections=_find_corrections(looks), reverted_at=look.at, because=because, by=by)
-    else:
-        # Only the approvals that this verdict gave are revoked. They are recognised by their time.
-        revoke_approvals(records=records.filter(submission__decided_at=look.at), because=because, by=by)
+        _undo_rejection(looks, by)
+    elif look.import_id:
+        _undo_acceptance(look.import_id, looks, by)
     _end_verdicts(looks, by)
+    if look.import_id and _was_issued_by_verdict(look.import_id):
+        _suspend_duties(look.import_id, by)
     if look.import_id and records.filter(is_addressed_to_district(), import_id=look.import_id).exists():
         _issue_duties(look.import_id, by)  # The district office's own import had issued its duties before any verdict.
     note(Note("samples.withdraw-verdict", _find_subject(look), by, details=_describe(look)))
@@ -219,12 +220,13 @@ def _judge_import(
     # An imported list can also correct or withdraw the records of earlier imports.
     of_list = Q(list_id=batch.import_id)
     listed = batches.find_unjudged_listed_corrections().filter(of_list, activity__organization__in=owners)
-    withdrawn = batches.find_unjudged_listed_withdrawals().filter(of_list, organization__in=owners)
+    withdrawals = batches.find_unjudged_listed_withdrawals().filter(of_list, organization__in=owners)
+    withdrawn = withdrawals.filter(submission__state=State.WITHDRAWN)
     is_accepted = entry.answer != BatchAnswer.NOT_ACCEPTED
 
     # The querysets above find nothing once the verdict is stored, so its rows list what it changes.
     looks = _build_import_looks(batch, owners, entry, reason, by)
-    for changed in (find_awaiting_approval(unjudged),) if is_accepted else (unjudged, withdrawn):
+    for changed in (find_awaiting_approval(unjudged), withdrawals.active()) if is_accepted else (unjudged, withdrawn):
         for owner, key in changed.values_list("organization", "pk"):
             looks[owner].record_ids.append(key)
     for owner, key in listed.values_list("activity__organization", "pk"):
@@ -257,12 +259,15 @@ def _build_import_looks(
 
 def _accept_import(import_id: UUID, looks: Sequence[QuarterLook], by: Actor) -> None:
     answer = DoubtAnswer(looks[0].reason)
+    records = _find_records(looks)
+    for key in records.exclude(import_id=import_id).values_list("pk", flat=True):
+        withdraw_unlisted(activity_id=key, by=by)
     _issue_duties(import_id, by)
     accept_corrections(corrections=_find_corrections(looks), answer=answer, by=by)
     # Excusing comes before the approval, which then posts the full points at once.
     if looks[0].answer == BatchAnswer.ON_TIME:
         _excuse_import(import_id, looks, by)
-    submission_ids = list(_find_records(looks).values_list("submission_id", flat=True))
+    submission_ids = list(records.filter(import_id=import_id).values_list("submission_id", flat=True))
     approve_imported(submission_ids=submission_ids, answer=answer, by=by)
 
 
@@ -273,6 +278,44 @@ def _reject_import(batch: ImportBatch, looks: Sequence[QuarterLook], by: Actor) 
     restore_records(records=records.exclude(import_id=batch.import_id), excluded_at=batch.since, because=because, by=by)
     revert_corrections(corrections=_find_corrections(looks), because=because, by=by)
     _suspend_duties(batch.import_id, by)
+
+
+def _undo_acceptance(import_id: UUID, looks: Sequence[QuarterLook], by: Actor) -> None:
+    because = in_site_language(WITHDRAWN)
+    given_at = looks[0].at
+    records = _find_records(looks)
+    revoke_approvals(records=_filter_approved_at(records.filter(import_id=import_id), given_at), because=because, by=by)
+    reopen_corrections(corrections=_find_corrections(looks), accepted_at=given_at, because=because, by=by)
+    restore_records(records=records.exclude(import_id=import_id), excluded_at=given_at, because=because, by=by)
+
+
+def _undo_rejection(looks: Sequence[QuarterLook], by: Actor) -> None:
+    because = in_site_language(WITHDRAWN)
+    look = looks[0]
+    records = _find_records(looks)
+    # The records of other imports are those that this import had withdrawn, and that the verdict restored.
+    is_own = Q(import_id=look.import_id) if look.import_id else Q()
+    if look.import_id:
+        exclude_records(records=records.exclude(is_own), because=because, by=by)
+    restore_records(records=records.filter(is_own), excluded_at=look.at, because=because, by=by)
+    reapply_corrections(corrections=_find_corrections(looks), reverted_at=look.at, because=because, by=by)
+
+
+def _filter_approved_at(records: ActivityQuerySet, at: datetime) -> ActivityQuerySet:
+    """Filter `records` to those whose approval was given at the time `at`.
+
+    An approval that was only renewed since, after a correction or a withdrawal by a later list, is still that one.
+    """
+    steps = Step.objects.filter(submission=OuterRef("submission"))
+    renewals = [in_site_language(reason) for reason in (CORRECTION_REASON, WITHDRAWAL_REASON, WITHDRAWN)]
+    revocations = steps.filter(move=Move.REOPEN, at__gt=at).exclude(because__in=renewals)
+    return records.filter(Exists(steps.filter(move=Move.APPROVE, at=at)), ~Exists(revocations))
+
+
+def _was_issued_by_verdict(import_id: UUID) -> bool:
+    """Check whether the duties that an import covers were issued by a verdict, and not by the import itself."""
+    moments = QuarterLook.objects.filter(import_id=import_id).values("at")
+    return Coverage.objects.filter(import_id=import_id, issued_at__in=moments).exists()
 
 
 def _find_records(looks: Sequence[QuarterLook]) -> ActivityQuerySet:

@@ -8,18 +8,19 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
+from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import SECOND_LOOK_REASON
 from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.duties.late_changes import build_locked_refusal, find_later_seal, report_late_entries
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import require_unsealed
-from taizhang.domain.records.actions.doubts import confirm_by_results
+from taizhang.domain.records.actions.doubts import DoubtAnswer, confirm_by_results
 from taizhang.domain.records.actions.outcomes import update_duty_outcomes
 from taizhang.domain.records.actions.points import update_record_points
-from taizhang.domain.records.actions.reviews import recall_record, send_back_record, undo_approvals
+from taizhang.domain.records.actions.reviews import approve_records, recall_record, send_back_record, undo_approvals
 from taizhang.domain.records.models import Activity, Draft
-from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.models import Step, Submission
 from taizhang.domain.reviews.objections import AWAITS_ANSWER
 from taizhang.domain.second_looks.notifications import notify_verdict
 from taizhang.domain.second_looks.queries import find_approving_office, is_own
@@ -68,6 +69,8 @@ def give_verdict(*, activity: Activity, entry: VerdictEntry, by: Actor) -> Secon
         _update_duties(activity, by)
         note(Note("samples.uphold", activity, by, details=details))
     else:
+        if activity.doubt_answer and not activity.declined_institutions:
+            details["accepts_all_kinds"] = True  # Restoring the approval needs this, and the record loses it now.
         _overturn(activity, look.reason, by)
         note(Note("samples.overturn", activity, by, details=details))
     announce_verdict(look, by)
@@ -78,7 +81,7 @@ def give_verdict(*, activity: Activity, entry: VerdictEntry, by: Actor) -> Secon
 def withdraw_verdict(*, look: SecondLook, by: Actor) -> SecondLook:
     """Withdraw the verdict of a second review of a record.
 
-    If the verdict overturned the approval, the record awaits review again, unless its branch has begun to correct it.
+    If the verdict overturned the approval, the approval is restored, unless the branch has begun to correct the record.
     """
     activity = _lock_record(look.activity_id)
     look = SecondLook.objects.get(pk=look.pk)
@@ -91,7 +94,7 @@ def withdraw_verdict(*, look: SecondLook, by: Actor) -> SecondLook:
         confirm_by_results(duties=Duty.objects.filter(claims__activity=activity), by=by)
         _update_duties(activity, by)
     elif _is_untouched(activity, look):
-        recall_record(submission_id=activity.submission_id, by=by)
+        _restore_approval(activity, look, by)
     report_late_entries((activity.organization_id, activity.held_on))
     look.withdrawn_at = by.at
     look.save(update_fields=["withdrawn_at"])
@@ -189,6 +192,30 @@ def _overturn(activity: Activity, reason: str, by: Actor) -> None:
     activity.claims.update(confirmed_at=None)  # An earlier approval of the record may have been upheld.
 
 
+def _restore_approval(activity: Activity, look: SecondLook, by: Actor) -> None:
+    """Approve a record again as it was before the verdict `look` overturned it.
+
+    The history names `by`, but the approval remains that of its reviewer, whose office answers for it.
+    """
+    approval = _find_approval(activity, look.round)
+    overturnings = AuditEntry.objects.filter(verb="samples.overturn", subject_id=activity.pk, at=look.at)
+    accepts_all_kinds = overturnings.filter(details__accepts_all_kinds=True).exists()
+    answer = DoubtAnswer(approval.because, accepts_all_kinds) if approval and approval.because else None
+    recall_record(submission_id=activity.submission_id, by=by)
+    approve_records(submission_ids=[activity.submission_id], answer=answer, by=by)
+    if approval:
+        reviewer = {"decided_by_id": approval.by_person_id, "decided_by_name": approval.by_name}
+        Submission.objects.filter(pk=activity.submission_id).update(**reviewer)
+
+
+def _find_approval(activity: Activity, round_: int) -> Step | None:
+    """Find the step by which a reviewer gave the approval of the round `round_`, even if that was restored since."""
+    overturnings = activity.second_looks.filter(verdict=Verdict.OVERTURNED)
+    restored_at = set(overturnings.values_list("withdrawn_at", flat=True))
+    steps = list(activity.submission.steps.filter(move=Move.APPROVE))[:round_]
+    return next((step for step in reversed(steps) if step.at not in restored_at or step == steps[0]), None)
+
+
 def _is_untouched(activity: Activity, look: SecondLook) -> bool:
     """Check whether `activity` is unchanged, and has no draft, since the verdict `look` sent it back."""
     submission = activity.submission
@@ -198,8 +225,8 @@ def _is_untouched(activity: Activity, look: SecondLook) -> bool:
 
 def _list_parties(activity: Activity, round_: int) -> list[UUID | None]:
     """List the ids of the people who recorded and submitted a record, and who approved it in the round `round_`."""
-    approvers = list(activity.submission.steps.filter(move=Move.APPROVE).values_list("by_person_id", flat=True))
-    return [activity.recorded_by_id, activity.submission.submitted_by_id, *approvers[round_ - 1 : round_]]
+    approval = _find_approval(activity, round_)
+    return [activity.recorded_by_id, activity.submission.submitted_by_id, approval.by_person_id if approval else None]
 
 
 def own_record_error() -> Refused:

@@ -202,10 +202,12 @@ def test_a_lock_and_a_higher_approval_hold_and_are_named(town):
     seal_duties(office=town.district, period=Period.parse("2018-M04"), by=town.above.later(august), **values)
     clerk = town.by.later(august.replace(day=21))
     run = take([meeting(召开日期="2018-04-17"), LECTURE], clerk, changed="correct", gone="withdraw")
-    locked, approved_above, _same = (ground for _subject, _outcome, ground in list_lines(run, "unchanged"))
+    locked, _same = (ground for _subject, _outcome, ground in list_lines(run, "unchanged"))
     assert "locked" in locked
-    assert "an office below it cannot undo it" in approved_above
-    assert (run.added, run.changed, Activity.objects.approved().count(), Correction.objects.count()) == (0, 0, 3, 0)
+    assert ["once this list is accepted" in outcome for _subject, outcome, _ground in list_lines(run, "ended")] == [
+        True
+    ]
+    assert (run.added, run.changed, Activity.objects.approved().count(), Correction.objects.count()) == (0, 1, 3, 0)
 
 
 def test_comparing_a_list_needs_no_query_for_each_row(town):
