@@ -89,7 +89,7 @@ def test_a_townships_withdrawal_of_what_the_district_accepted_waits_until_a_list
     judge(town, send(town, [LECTURE, *THEME_DAYS]))
     run = send(town, [LECTURE, *THEME_DAYS[:2]])
     [(_subject, outcome, _ground)] = list_lines(run, "ended")
-    assert outcome == "The record is withdrawn once this list is accepted"
+    assert outcome == "本清单复核采信后撤回记录"
     assert (load_import_batch(run.pk).changes, Activity.objects.approved().count()) == (1, 4)
     send(town, [LECTURE, *THEME_DAYS])
     assert load_import_batch(run.pk) is None

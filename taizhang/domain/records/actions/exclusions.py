@@ -105,7 +105,7 @@ def reopen_corrections(*, corrections: CorrectionQuerySet, accepted_at: datetime
         Submission.objects.select_for_update().get(pk=activity.submission_id)
         activity.refresh_from_db()
         requested = take_snapshot(activity)
-        earlier = _read_version_before(correction, requested)
+        earlier = _read_version_before(correction, accepted_at, requested)
         _restore_version(correction, earlier, because, by)
 
         activity.refresh_from_db()
@@ -156,10 +156,10 @@ def reapply_corrections(*, corrections: CorrectionQuerySet, reverted_at: datetim
         _undo_revisions(activity, [reverted_at], stated[activity.pk], because, by)
 
 
-def _read_version_before(correction: Correction, current: Snapshot) -> Snapshot:
+def _read_version_before(correction: Correction, accepted_at: datetime, current: Snapshot) -> Snapshot:
     """Return the snapshot of a record without its accepted `correction`, or refuse if later work rests on that."""
     activity = correction.activity
-    revisions = AuditEntry.objects.filter(verb=REVISION, subject_id=activity.pk, at=correction.decided_at)
+    revisions = AuditEntry.objects.filter(verb=REVISION, subject_id=activity.pk, at=accepted_at)
     details = revisions.latest("number").details
     changed = details["before"].keys() & {*RESTORABLE, "chair_name"}
     # The duties of a record also change when they are issued.
