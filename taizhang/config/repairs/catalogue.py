@@ -11,6 +11,7 @@ from taizhang.domain.assessments.actions.assessments import add_missing_seals
 from taizhang.domain.assignments.actions.demands import merge_demands
 from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
 from taizhang.domain.records.actions.doubts import mark_unshown_records
+from taizhang.domain.records.actions.unissuing import delete_uncovered_duties
 
 # Earlier versions noted no pending repairs, so one of their upgrades may have stopped before any of these.
 FORMAT_26 = ("notices", "0017_links_to_removed_pages")
@@ -22,4 +23,5 @@ REPAIRS = (
     Repair("unshown records", mark_unshown_records, before=FORMAT_26),
     Repair("people of applications", link_stored_applicants, before=FORMAT_26),
     Repair("repeated demands", merge_demands, before=FORMAT_26),
+    Repair("duties of undone imports", delete_uncovered_duties, before=FORMAT_26),
 )

@@ -343,6 +343,8 @@ VERBS: Mapping[str, StrPromise] = {
     "records.submit": _("submitted a record"),
     "records.correct-roll": _("corrected the roll, because a person's record was merged, withdrawn or restored"),
     "records.restore-values": _("restored the earlier values of a record because of a verdict"),
+    "records.request-withdrawal": _("asked in an imported list to withdraw a record"),
+    "records.list-again": _("kept a record, because an imported list has it again"),
     "records.revise": _("changed a record"),
     "records.request-correction": _("requested the correction of a record"),
     "records.update-correction": _("recalculated the effects of a requested correction"),

@@ -59,8 +59,10 @@ exempt:
     writes: records.Claim
     because: A confirmation bears its moment, and an overturned record first passes undo_approvals, which has a case.
   second_looks.withdraw_verdict:
-    writes: records.Claim
-    because: It is refused if a claim in doubt was confirmed before the lock of its duty or its gathering.
+    writes: records.Claim reviews.Submission
+    because: >-
+      It is refused if a claim in doubt was confirmed before the lock of its duty or its gathering. It restores an
+      approval with approve_records, which has a case.
   core.clear_expired:
     writes: dues.Relief
     because: It erases the reason and the answer, and leaves the months and the amount.
@@ -183,16 +185,16 @@ exempt:
     because: It changes only the day that counts for deadlines, and is refused for a duty that was met before the lock.
   records.issue_covered:
     writes: duties.* records.Claim
-    because: It inserts and restores duties only outside locked periods, and adds claims only on these.
+    because: It inserts duties only outside locked periods, and adds claims only on these.
   records.complete_covered:
     writes: duties.* records.Claim
     because: It issues in the same way as issue_covered.
-  records.end_inapplicable_covered:
+  records.delete_uncovered_duties:
     writes: duties.* records.Claim
-    because: It ends duties in the same way as withdraw_covered.
+    because: It deletes duties in the same way as withdraw_covered.
   records.withdraw_covered:
     writes: duties.* records.Claim
-    because: It ends only duties that lie in no locked period.
+    because: It deletes only duties that no locked period shows.
   records.issue_months:
     writes: duties.* records.Claim
     because: It adds claims only on the duties that it has just issued, as issue_period does.
@@ -217,6 +219,9 @@ exempt:
   records.correct_listed:
     writes: records.Activity
     because: It stores what a row said. The record changes by a revision or a correction, which a lock refuses.
+  records.reopen_corrections:
+    writes: records.Activity records.Claim
+    because: It rewrites the record with correct_record, which a lock refuses.
   records.withdraw_unlisted:
     writes: records.Activity records.Claim
     because: It withdraws one record as withdraw_imported does.
