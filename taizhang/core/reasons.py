@@ -6,6 +6,7 @@ because their database columns differ in length, and because API clients rely on
 """
 
 from taizhang.core.inputs import Reason
+from taizhang.core.language import in_site_language
 from taizhang.kernel.errors import N_, Refused
 
 GENERAL_REASON = Reason(N_("Reason"), 200, code="orgs.reason")
@@ -36,3 +37,14 @@ def require_reason(because: str, declared: Reason = GENERAL_REASON) -> str:
             most=declared.max_length,
         )
     return because
+
+
+def split_reasons(because: str) -> list[str]:
+    """Return the reasons that `join_reasons` has joined into `because`."""
+    return [reason for reason in because.split(in_site_language(N_("; "))) if reason]
+
+
+def join_reasons(*reasons: str) -> str:
+    """Join the reasons of requests that have become one, so that each is stated once."""
+    parts = dict.fromkeys(part for reason in reasons for part in split_reasons(reason))
+    return in_site_language(N_("; ")).join(parts)

@@ -9,7 +9,9 @@ from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, correct_log_row, remove_log_row
+from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.meetings import correct_meeting
 from taizhang.domain.registers.actions.steps.steps import confirm_step, undo_step
 from taizhang.domain.registers.actions.steps.submissions import StartingPoint, StepInput, begin_entry, record_steps
@@ -22,9 +24,9 @@ from taizhang.kernel.ids import uuid7
 from tests.domain.registers.offices import Offices, acting, standing
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, word_file
-from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.district import browser_of, read_to_do
 from tests.web.editing.tabs import Tab
-from tests.web.registers.helpers import at, parse, read, workbook
+from tests.web.registers.helpers import at, parse, read, read_inputs, workbook
 from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -71,6 +73,10 @@ def show(browser, work, **query):
     return read(browser.get(at("entry", work.pk), query))
 
 
+def approve(work, account, hour=22):
+    confirm_step(step=work.steps_taken.proposals().get(), by=acting(account, hour=hour))
+
+
 @pytest.fixture
 def work(town):
     """Its amount was saved with the vote, and all its changes bear one time."""
@@ -87,6 +93,10 @@ def test_the_page_asks_for_a_reason_and_every_paper_keeps_the_voted_amount(town,
     tab = Tab(browser, at("changing", work.pk), "amount")
     assert "须填写更正原因" in read(tab.save({"amount": "800000"}))
     assert tab.save({REASON: "漏了一个零"}).status_code == 303
+    work.refresh_from_db()
+    assert work.values["amount"] == "80000" and "更正：" not in show(browser, work)
+    assert "路灯" in read_to_do(browser_of(town.street_officer))
+    approve(work, town.street_officer)
     take(work, "posted", acting(town.secretary, hour=23))
     form = read_form("公告.docx", word_file("金额{{amount}}。"), work.register.definition)
     template = publish_word_form(code="works", office=town.district, form=form, by=SEED)
@@ -129,18 +139,22 @@ def test_the_grid_asks_once_and_a_finished_entry_is_not_asked_about_again(town, 
 def test_an_old_form_a_request_and_an_import_still_change_the_entry(town, work):
     browser = browser_of(town.secretary)
     assert browser.post(at("changing", work.pk), {"name": "路灯", "amount": "800000"}).status_code == 303
+    approve(work, town.street_officer, 20)
     address = f"/api/v1/registers/entries/{work.pk}"
-    for body in ({"values": {"amount": "1"}}, {"values": {"amount": "2"}, "because": "审计核减"}):
+    for hour, body in enumerate(({"values": {"amount": "1"}}, {"values": {"amount": "2"}, "because": "审计核减"}), 21):
         headers = {"If-Match": browser.get(address)["ETag"]}
         assert (
             browser.put(address, {"id": str(uuid7()), **body}, "application/json", headers=headers).status_code == 200
         )
+        approve(work, town.street_officer, hour)
     file = workbook(["工程名称", "涉及金额（元）"], ["路灯", 3])
     officer = browser_of(town.district_officer)
     preview = officer.post(at("upload", "works"), {"file": file, "organization": town.first.code}, follow=True)
     assert "页面和文书将注明“更正”" in read(preview)
     run = ImportRun.objects.get()
     apply_in_transaction(run=run, where=WholeTree(), by=acting(town.district_officer, hour=23))
+    assert "由2元改为3元" not in show(browser, work)
+    approve(work, town.street_officer, 23)
 
     page = show(browser, work)
     assert RAISED in page and "由2元改为3元" in page
@@ -179,8 +193,12 @@ def test_a_paper_keeps_the_rows_that_it_printed(town):
 
     notice = download(browser, work, "paper-notice")
     assert "已支出500元" in notice and notice.count("更正：") == 3
+    assert "已支出由500元改为200元" in notice and "已支出由250元改为290元" in notice
     assert "一行的金额由200元改为250元" in notice and "补记2018年5月4日一行：金额40元" in notice
-    assert f"删去2018年5月3日一行：金额300元（2018年5月9日，{town.secretary.person.name}，原因：重复）" in notice
+    assert (
+        f"删去2018年5月3日一行：金额300元；已支出由500元改为200元（2018年5月9日，{town.secretary.person.name}，原因：重复）"
+        in notice
+    )
 
 
 def test_completing_an_old_matter_or_a_new_field_is_no_correction(town, work):
@@ -206,3 +224,66 @@ def test_an_approved_correction_keeps_its_author_and_reason():
     confirm_step(step=centre.steps_taken.proposals().get(), by=acting(offices.district_colleague, DAY, 12))
     paper = download(browser, Entry.objects.get(pk=centre.pk), "paper-grant")
     assert "720,000" in paper and f"{offices.district.person.name}，原因：审计核减）" in paper
+    assert all("应奖补由720,000元改为600,000元" in text for text in (paper, show(browser, centre)))
+    assert "未拨付由" not in paper
+
+
+@pytest.mark.parametrize(
+    ("taken_back", "left", "reason"),
+    [
+        ({}, {"payee", "audited"}, "单位更名；审计核减"),
+        ({"payee": "汇金社区"}, {"audited"}, "审计核减"),
+        ({"audited": "1200000"}, {"payee"}, "单位更名"),
+    ],
+)
+def test_each_waiting_value_keeps_its_reason_until_it_is_changed_back(taken_back, left, reason):
+    offices = Offices.of()
+    centre = offices.grade_centre()
+    browser = browser_of(offices.district)
+    for values in ({"payee": "青禾公司", REASON: "单位更名"}, {"audited": "1000000", REASON: "审计核减"}, taken_back):
+        assert Tab(browser, at("changing", centre.pk), "payee").save(values).status_code == 303
+    waiting = centre.steps_taken.proposals().get()
+    assert (set(waiting.proposed_fields), waiting.note) == (left, reason)
+    inputs = read_inputs(browser.get(at("grid", "building-sites")).text)
+    assert inputs[f"{centre.pk}-payee"] == ["青禾公司" if "payee" in left else "汇金社区"]
+    approve(centre, offices.district_colleague)
+    assert f"原因：{reason}）" in download(browser, centre, "paper-grant")
+
+
+def test_a_request_that_is_changed_back_is_withdrawn_but_not_by_a_colleague():
+    offices = Offices.of()
+    centre = offices.grade_centre()
+    author = acting(offices.district, DAY, 11)
+    change_entry(entry=centre, values={"payee": "青禾公司"}, because="单位更名", by=author)
+    change_entry(entry=centre, values={"payee": "汇金社区"}, by=acting(offices.district_colleague, DAY, 11))
+    assert centre.steps_taken.proposals().exists()
+    change_entry(entry=centre, values={"payee": "汇金社区"}, by=author)
+    assert not centre.steps_taken.proposals().exists()
+
+
+def test_a_day_that_is_changed_back_withdraws_its_request(town):
+    text = WORKS.replace("meeting: {vote: true}", "review: true")
+    work = entry(register(text=text), town.first, date(2018, 5, 1), name="路灯")
+    [taken] = record_steps(entry=work, steps=[StepInput("voted", MAY_7)], values={}, by=acting(town.secretary))
+    confirm_step(step=taken, by=acting(town.street_officer))
+    assert correct_step_day(step=taken, on=date(2018, 5, 6), by=acting(town.street_officer))
+    assert correct_step_day(step=taken, on=MAY_7, by=acting(town.street_officer)) is None
+    assert not work.steps_taken.proposals().exists()
+
+
+def test_a_new_vote_needs_no_office_and_voted_rows_wait_like_values(town):
+    text = WORKS.replace("meeting: {vote: true}", "meeting: {vote: true}, rests_on: [spent]")
+    work = entry(register(text=text), town.first, date(2018, 5, 1), name="路灯", amount=80_000)
+    [row] = add_log_rows(
+        entry=work, log="costs", rows=[LogInput(MAY_7, {"paid": 5})], by=acting(town.secretary, hour=8)
+    )
+    vote = take(work, "voted", acting(town.secretary, hour=9))
+    by = acting(town.secretary)
+    waiting = correct_log_row(row=row, given=LogInput(MAY_7, {"paid": 50}), because="录入有误", by=by)
+    assert not waiting.confirmed
+    confirm_log_row(row=waiting, by=acting(town.street_officer))
+
+    assert change_entry(entry=work, values={"amount": 800_000}, by=by).values["amount"] == "80000"
+    undo_step(step=vote, because="重新表决", by=by)
+    assert not work.steps_taken.proposals().exists()
+    assert change_entry(entry=work, values={"amount": 800_000}, by=by).values["amount"] == "800000"

@@ -11,6 +11,7 @@ from taizhang.core.doubts import collect_doubts
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.entry import BallotEntry, RecordEntry
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step
 from taizhang.domain.registers.actions.steps.submissions import StepInput, record_steps
 from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
 from taizhang.domain.registers.actions.versions.adoption import adopt_supplied_register
@@ -76,7 +77,8 @@ def test_the_record_has_the_days_and_votes_of_all_six_steps(town):
     assert state(matter).light == "yellow"
     change_entry(entry=matter, values={"public_until": "2018-05-15"}, by=by)
     assert state(matter).light == "green"
-    change_entry(entry=matter, values={"amount": "800000"}, by=by)
+    assert "amount" not in change_entry(entry=matter, values={"amount": "800000"}, by=by).values
+    confirm_step(step=matter.steps_taken.proposals().get(), by=acting(town.street_officer))
     with attempt(), collect_doubts() as doubts:
         take("reported", 15, result="已装60盏。")
     assert [doubt.code for doubt in doubts] == ["registers.unusual"]

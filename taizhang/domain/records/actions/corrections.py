@@ -9,7 +9,7 @@ from django.utils.timezone import localdate
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import collect_doubts, listen_for_doubts
-from taizhang.core.reasons import CORRECTION_ANSWER, GENERAL_REASON, require_reason
+from taizhang.core.reasons import CORRECTION_ANSWER, GENERAL_REASON, join_reasons, require_reason
 from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
@@ -41,7 +41,8 @@ DECIDED = "records.correction-decided"
 def request_correction(*, entry: RecordEntry, because: str = "", id: UUID | None = None, by: Actor) -> Correction:
     """Request that an approved record be changed to `entry`, replacing any earlier request.
 
-    A reason is needed only if something is overwritten or removed. Sending the same request twice is harmless.
+    A reason is needed only if something is overwritten or removed. A request that adds to the waiting one also keeps
+    that one's reason. Sending the same request twice is harmless.
     """
     activity = _lock_record(entry.id)
     refuse_other_organization(activity, entry)
@@ -51,7 +52,7 @@ def request_correction(*, entry: RecordEntry, because: str = "", id: UUID | None
     _refuse_others_request(earlier, by)
     stated_at = _find_stated_moment(earlier, entry, by)
     difference = try_correction(activity=activity, entry=entry, stated_at=stated_at, by=by)
-    because = _read_reason(because, difference)
+    because = _keep_reason(earlier, difference, _read_reason(because, difference))
     report_waiting(activity.pk)
     values = {"state": CorrectionState.WAITING, "difference": dump(difference), "because": because}
     if earlier is not None and id is None and all(getattr(earlier, name) == value for name, value in values.items()):
@@ -214,6 +215,20 @@ def _read_reason(because: str, difference: CorrectionDifference) -> str:
             code="records.unchanged",
         )
     return GENERAL_REASON.clean(because) if difference.only_adds else require_reason(because)
+
+
+def _keep_reason(earlier: Correction | None, difference: CorrectionDifference, because: str) -> str:
+    """Return the reason `because`, after that of the waiting request `earlier` if the new one adds to its changes.
+
+    A new reason for the same changes replaces the old one, and so does one that contains it.
+    """
+    if earlier is None or earlier.state != CorrectionState.WAITING or earlier.because in because:
+        return because
+    asked = earlier.difference["after"]
+    repeated = [name in asked and asked[name] == value for name, value in dump(difference)["after"].items()]
+    if any(repeated) and not all(repeated):
+        return GENERAL_REASON.clean(join_reasons(earlier.because, because))
+    return because
 
 
 def _decide(correction: Correction, answer: str, by: Actor) -> None:

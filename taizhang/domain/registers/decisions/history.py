@@ -16,6 +16,7 @@ from copy import copy
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from operator import attrgetter
+from typing import Any
 from uuid import UUID
 
 from taizhang.core.days import end_of_day
@@ -344,3 +345,21 @@ def _undo_changes(rows: Collection[LogRow], changes: Sequence[Change]) -> list[L
     added = {change.after for change in undone}
     restored = {*rows, *(change.before for change in undone if change.before)} - added
     return sorted(restored, key=attrgetter("on", "pk"))
+
+
+def undo_changes(state: EntryState, changes: Sequence[Change]) -> EntryState:
+    """Return a copy of an entry's state as it would be without `changes`, which are in chronological order."""
+    entry = copy(state.entry)
+    logs = dict(state.logs)
+    for change in reversed(changes):
+        if isinstance(change, FieldChange):
+            entry.values = drop_cells(entry.values, [change.code]) | select_cell(change.before, change.code)
+        else:
+            logs[change.code] = _undo_changes(logs.get(change.code, ()), [change])
+    return replace(state, entry=entry, logs=logs)
+
+
+def redo_changes(state: EntryState, changes: Sequence[Change]) -> EntryState:
+    """Return a copy of an entry's state after `changes`, which are in chronological order."""
+    opposites: list[Any] = list(reversed(changes))
+    return undo_changes(state, [replace(change, before=change.after, after=change.before) for change in opposites])

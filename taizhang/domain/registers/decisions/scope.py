@@ -58,23 +58,33 @@ def list_printed_by_step(definition: RegisterDefinition, step: StepDefinition) -
 
 def list_printed(definition: RegisterDefinition, paper: PaperDefinition) -> set[str]:
     """Return the codes of the input fields and logs that `paper` uses, also through formulas and conditions."""
-    codes = list_source_codes(definition, paper.sources.values()) | {
-        interval.extended_by for interval in paper.days.values()
-    }
+    codes = list_stated(definition, paper) | {interval.extended_by for interval in paper.days.values()}
     for part in paper.parts:
         if part.condition:
             codes |= definition.sources_of(part.condition)
+    return _resolve_formulas(definition, codes)
+
+
+def list_stated(definition: RegisterDefinition, paper: PaperDefinition) -> set[str]:
+    """Return the codes of the fields and logs whose values stand in `paper`, including calculated fields."""
+    codes = list_named_codes(definition, paper.sources.values())
+    for part in paper.parts:
         if part.kind is PartKind.LOG:
             codes.add(part.content)
         elif part.kind is PartKind.TABLE and part.content == EntryTable.FIELDS:
             codes.update(definition.typed_fields)
         elif part.kind is PartKind.TABLE and part.content == EntryTable.CALCULATION:
             codes.update(code for code, field in definition.fields.items() if field.formula)
-    return _resolve_formulas(definition, codes)
+    return codes
 
 
 def list_source_codes(definition: RegisterDefinition, sources: Iterable[PlaceholderSource]) -> set[str]:
-    """Return the codes of the input fields and logs that a document's placeholders (`sources`) read.
+    """Return the codes of the input fields and logs that a document's placeholders (`sources`) read."""
+    return _resolve_formulas(definition, list_named_codes(definition, sources))
+
+
+def list_named_codes(definition: RegisterDefinition, sources: Iterable[PlaceholderSource]) -> set[str]:
+    """Return the codes of the fields that a document's placeholders (`sources`) name, including calculated ones.
 
     A placeholder that a procedure provides is assumed to read every field.
     """
@@ -86,7 +96,7 @@ def list_source_codes(definition: RegisterDefinition, sources: Iterable[Placehol
             codes.add(definition.steps[source.code].due)
         elif source.group not in (STEP, ENTRY):
             codes.update(definition.typed_fields)
-    return _resolve_formulas(definition, codes)
+    return codes
 
 
 def _resolve_formulas(definition: RegisterDefinition, codes: set[str]) -> set[str]:

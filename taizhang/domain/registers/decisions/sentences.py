@@ -1,6 +1,6 @@
 """Sentences that describe corrections of decided values, shared by pages and printed documents."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -11,9 +11,10 @@ from django.utils.timezone import localdate
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import active_language, in_words, join_unit, localized
-from taizhang.domain.registers.calculation.states import UNREADABLE, EntryState
+from taizhang.domain.registers.calculation.states import UNREADABLE, EntryState, round_money
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.decisions.changes import Change, FieldChange, LogChange, Values
+from taizhang.domain.registers.decisions.history import redo_changes, undo_changes
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
@@ -31,14 +32,18 @@ from taizhang.domain.registers.values.written_texts import find_misfit, is_same
 from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel.identity import mask_numbers
 
-Corrected = Sequence[tuple[EntryState, Sequence[Change]]]
+# An entry's state as it is shown, its corrections, and the codes of the fields that the reader is shown.
+Corrected = Sequence[tuple[EntryState, Sequence[Change], Collection[str]]]
 
 
 def describe_corrections(corrected: Corrected, on: date) -> dict[UUID, list[str]]:
-    """Return, by entry ID, sentences that describe corrections, one for each group of changes saved together."""
-    parts = [part for state, changes in corrected for change in changes for part in _list_values(state, change)]
+    """Return, by entry ID, sentences that describe corrections, one for each group of changes saved together.
+
+    A sentence also states what the group has done to the calculated fields that are shown.
+    """
+    parts = [part for state, changes, _shown in corrected for change in changes for part in _list_values(state, change)]
     names = find_all_names(parts, on) if parts else {}
-    return {state.entry.pk: _Writer(state, names).describe(changes) for state, changes in corrected}
+    return {state.entry.pk: _Writer(state, names).describe(changes, shown) for state, changes, shown in corrected}
 
 
 def _list_values(state: EntryState, change: Change) -> Iterator[tuple[list[FieldDefinition], list[Values]]]:
@@ -59,19 +64,24 @@ class _Writer:
     state: EntryState
     names: Mapping[str, str]
 
-    def describe(self, changes: Sequence[Change]) -> list[str]:
+    def describe(self, changes: Sequence[Change], shown: Collection[str]) -> list[str]:
         """Return a sentence for each group of `changes` that were saved together.
 
         If the entry is confidential, personal numbers in the sentences are masked.
         """
         paired = {field.code: field.filled_from for field in list_paired_fields(self.state.definition.fields)}
         changed = {(change.moment, change.code) for change in changes}
-        clauses: dict[tuple[Any, ...], list[str]] = {}
+        groups: dict[tuple[Any, ...], list[Change]] = {}
         for change in changes:
-            # The text field from which this field is filled already reports the change.
-            if (change.moment, paired.get(change.code)) not in changed:
-                key = (change.moment.at, change.by_name, change.reason)
-                clauses.setdefault(key, []).append(self._describe_change(change))
+            groups.setdefault((change.moment.at, change.by_name, change.reason), []).append(change)
+        clauses = {}
+        before = undo_changes(self.state, changes)
+        for key, group in groups.items():
+            # The text field from which a field is filled already reports the change.
+            own = (change for change in group if (change.moment, paired.get(change.code)) not in changed)
+            after = redo_changes(before, group)
+            clauses[key] = [*map(self._describe_change, own), *self._compare_calculated(before, after, shown)]
+            before = after
         sentences = [
             gettext("Correction: {changes} ({day}, {name}, {reason}).").format(
                 changes=gettext("; ").join(texts),
@@ -82,6 +92,13 @@ class _Writer:
             for (at, name, reason), texts in clauses.items()
         ]
         return list(map(mask_numbers, sentences)) if is_sealed(self.state.entry.register_id) else sentences
+
+    def _compare_calculated(self, before: EntryState, after: EntryState, shown: Collection[str]) -> Iterator[str]:
+        for code, field in self.state.definition.fields.items():
+            if field.formula and code in shown:
+                old, new = ({code: _store_result(state.value(code))} for state in (before, after))
+                if old != new:
+                    yield self._compare(field, old, new)
 
     def _describe_change(self, change: Change) -> str:
         if isinstance(change, LogChange):
@@ -132,6 +149,13 @@ class _Writer:
         except UNREADABLE:
             return f"“{value}”"
         return f"“{' '.join(field.words(value, active_language(), self.names).split())}”"
+
+
+def _store_result(value: object) -> object:
+    """Convert the result of a formula to the form of a stored value. A number is rounded to two decimal places."""
+    if isinstance(value, Decimal):
+        return round_money(value)
+    return value.isoformat() if isinstance(value, date) else value
 
 
 def _write_difference(label: str, before: str, after: str) -> str:

@@ -268,6 +268,16 @@ class RegisterDefinition:
         )
 
     @cached_property
+    def voting_steps(self) -> frozenset[str]:
+        """The codes of the steps whose meeting votes on an entry's values.
+
+        A vote about a person, as on an admission, does not decide that person's details, so such a register has none.
+        """
+        if self.of_person or any(step.membership for step in self.steps.values()):
+            return frozenset()
+        return frozenset(code for code, step in self.steps.items() if step.meeting and step.meeting.has_vote)
+
+    @cached_property
     def has_outside_values(self) -> bool:
         """Whether any field reads data outside its entry: facts about the organisation, or another register's sum."""
         return any(field.known or field.sum_of for field in self.fields.values())

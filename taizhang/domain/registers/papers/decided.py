@@ -14,7 +14,13 @@ from django.utils.translation import override
 
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.decisions.history import load_decisions
-from taizhang.domain.registers.decisions.scope import list_printed, list_source_codes, list_updatable_fields
+from taizhang.domain.registers.decisions.scope import (
+    list_named_codes,
+    list_printed,
+    list_source_codes,
+    list_stated,
+    list_updatable_fields,
+)
 from taizhang.domain.registers.decisions.sentences import describe_corrections
 from taizhang.domain.registers.definitions.papers import EntryTable, PartKind
 from taizhang.domain.registers.definitions.placeholders import FIELD, PERSON, STEP
@@ -51,7 +57,8 @@ def recall_decided(form: WordForm | BuiltForm, states: Sequence[EntryState]) -> 
         cited = decisions.list_corrections_of(_list_cited_steps(form, definition) - {step})
         personal = list_updatable_fields(definition)  # A public notice must not gain a birthday or a telephone number.
         shown += [change for change in cited if change.code not in personal]
-        corrected.append((decisions.state, [change for change in decisions.changes if change in shown]))
+        changes = [change for change in decisions.changes if change in shown]
+        corrected.append((recalled[-1], changes, _list_stated(form, definition)))
     with override(settings.LANGUAGE_CODE):
         return Recalled(recalled, describe_corrections(corrected, states[0].on) if states else {}, reissued_on)
 
@@ -75,6 +82,14 @@ def _find_subject(form: WordForm | BuiltForm, definition: RegisterDefinition) ->
     if paper := definition.papers.get(form.paper):
         return paper.step, list_printed(definition, paper)
     return "", {*definition.typed_fields, *definition.logs}
+
+
+def _list_stated(form: WordForm | BuiltForm, definition: RegisterDefinition) -> set[str]:
+    """Return the codes of the fields whose values stand in the document `form`, including calculated ones."""
+    if isinstance(form, WordForm):
+        return list_named_codes(definition, form.sources.values())
+    paper = definition.papers.get(form.paper)
+    return list_stated(definition, paper) if paper else set(definition.fields)
 
 
 def _list_cited_steps(form: WordForm | BuiltForm, definition: RegisterDefinition) -> set[str]:

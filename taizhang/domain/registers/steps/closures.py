@@ -82,18 +82,20 @@ class Closure:
 def is_protected(definition: RegisterDefinition) -> bool:
     """Check whether a register restricts who may change its entries.
 
-    It does so if a step needs confirmation, a field has `filled_by`, its steps pass between organisations, or a field
-    names an organisation that takes part in the entry (a party).
+    It does so if a step needs confirmation or has a vote, a field has `filled_by`, its steps pass between
+    organisations, or a field names an organisation that takes part in the entry (a party).
     """
-    return definition.is_guarded or changes_hands(definition) or bool(list_party_fields(definition))
+    if definition.is_guarded or definition.voting_steps:
+        return True
+    return changes_hands(definition) or bool(list_party_fields(definition))
 
 
 def may_need_review(definition: RegisterDefinition, log: LogDefinition) -> bool:
     """Check whether rows of `log` can need a second person's review.
 
-    They can if the log itself is reviewed, or if a reviewed step depends on the log.
+    They can if the log itself is reviewed, or if a reviewed step or a vote depends on the log.
     """
-    reviewed = (step for step in definition.steps.values() if step.review)
+    reviewed = (step for step in definition.steps.values() if step.review or step.code in definition.voting_steps)
     return log.review or any(log.code in find_basis(definition, step) for step in reviewed)
 
 

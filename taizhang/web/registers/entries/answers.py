@@ -133,6 +133,8 @@ def _describe_approval(state: EntryState, taken: StepTaken) -> str:
         return gettext("Once this is approved, the entry is removed from its register.")
     if taken.proposes == Proposal.REVOCATION:
         return gettext("Once this is approved, “{step}” is revoked.").format(step=in_words(step.label))
+    if taken.proposed_fields and step.code in state.definition.voting_steps:
+        return gettext("A meeting has voted on this. Approve only a typing mistake; a real change needs a new vote.")
     if taken.proposes:
         return gettext("Once this is approved, the new values count. Until then the earlier ones do.")
     return _describe_completion(state, step, is_approval=True)

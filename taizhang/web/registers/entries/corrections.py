@@ -12,6 +12,7 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.reasons import REGISTER_REASON
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.decisions.history import Decisions, load_decisions
+from taizhang.domain.registers.decisions.scope import list_stated
 from taizhang.domain.registers.decisions.sentences import describe_corrections
 from taizhang.domain.registers.logs.changes import LogInput
 from taizhang.domain.registers.models import Entry
@@ -40,7 +41,8 @@ class ReasonForm(forms.Form):
 def list_corrections(decisions: Decisions) -> list[str]:
     """Return a sentence for each correction made to a register entry's values after a step had fixed them."""
     state = decisions.state
-    return describe_corrections([(state, decisions.list_corrections())], state.on)[state.entry.pk]
+    stated = {code for paper in state.definition.papers.values() for code in list_stated(state.definition, paper)}
+    return describe_corrections([(state, decisions.list_corrections(), stated)], state.on)[state.entry.pk]
 
 
 def find_decided_fields(request: PageRequest, entries: Sequence[Entry]) -> Mapping[UUID, Collection[str]]:

@@ -4,15 +4,39 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from taizhang.core.language import active_language
+from taizhang.domain.registers.actions.effects.proposals import read_changes
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.cells import print_value
 from taizhang.domain.registers.values.units import find_typed_unit
-from taizhang.domain.registers.values.written_texts import find_content, find_misfit, has_no_figure, print_cell
+from taizhang.domain.registers.values.written_texts import (
+    apply_changes,
+    find_content,
+    find_misfit,
+    has_no_figure,
+    print_cell,
+)
 from taizhang.web.ui.pages import PageRequest
 
 SPELLED_IN_CELLS = frozenset({FieldType.CHOICES, FieldType.MOMENT})
+
+
+def list_own_waiting(request: PageRequest, state: EntryState) -> Sequence[str]:
+    """List the codes of the fields of an entry for which the user's own correction awaits a second person."""
+    waiting = state.correction
+    if waiting is None or waiting.by_person_id != request.account.person_id:
+        return ()
+    return waiting.proposed_fields or ()
+
+
+def find_edited_values(request: PageRequest, state: EntryState) -> Mapping[str, Any]:
+    """Return the values with which a form of an entry opens: the stored ones, with the user's waiting correction."""
+    if state.correction and list_own_waiting(request, state):
+        return apply_changes(state.entry.values, read_changes(state.correction))
+    values: Mapping[str, Any] = state.entry.values
+    return values
 
 
 def write_initial(

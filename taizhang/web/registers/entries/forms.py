@@ -51,7 +51,7 @@ from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.registers.entries.corrections import REASON, ask_for_reason, build_reason_field, list_unexplained
-from taizhang.web.registers.entries.editing import find_sealed, write_initial
+from taizhang.web.registers.entries.editing import find_edited_values, find_sealed, list_own_waiting, write_initial
 from taizhang.web.registers.entries.locks import lock_fields, lock_new_fields, select_completable
 from taizhang.web.registers.entries.proposed_keeper import propose_keeper
 from taizhang.web.registers.entries.step_forms import (
@@ -291,27 +291,35 @@ class ChangeForm(ValuesForm):
         entry = state.entry
         ahead = _find_fields_ahead(request, state).difference(request.POST)
         fields = {code: field for code, field in entry.register.definition.typed_fields.items() if code not in ahead}
-        stored = write_initial(fields, entry.values, find_names(fields.values(), [entry.values], request.on))
+        values = find_edited_values(request, state)
+        stored = write_initial(fields, values, find_names(fields.values(), [values], request.on))
         super().__init__(
             fields.values(),
             request.POST or None,
             # An earlier year's plan is not prefilled, because the input asks for this year's.
             initial={code: value for code, value in stored.items() if code not in state.outdated_plans},
             locked=lock_fields(request, [state])[entry.pk],
-            misfits=list_misfits(entry.values),
+            misfits=list_misfits(values),
             organization=entry.organization,
             on=request.today,
         )
-        self.sealed = find_sealed(fields, entry.values)
+        self.sealed = find_sealed(fields, values)
         for code in state.outdated_plans.keys() & stored.keys():
             sentence = gettext("Enter the plan for {year}. That for {earlier} was {plan}, and is kept.")
             plan = write_value(fields[code], entry.values[code])
             words = {"year": state.on.year, "earlier": state.outdated_plans[code], "plan": plan}
             self.fields[code].help_text = sentence.format(**words)
+        if state.correction:
+            sentence = gettext("A change of this entry by {name} is waiting for a second person.")
+            for code in self.fields.keys() & set(state.correction.proposed_fields or ()):
+                if not self.fields[code].disabled:
+                    self.fields[code].help_text = sentence.format(name=state.correction.by_name)
         self._request = request
-        self._decided = load_decisions([state])[entry.pk].kept_fields.intersection(self.codes)
-        if self._decided:
+        decided = load_decisions([state])[entry.pk].kept_fields.intersection(self.codes)
+        if decided:
             self.fields[REASON] = build_reason_field()
+        # The user's waiting correction has its reason already.
+        self._decided = decided.difference(list_own_waiting(request, state))
 
     def clean(self) -> None:
         """Require a reason if the form changes a value that a step has decided."""

@@ -30,7 +30,13 @@ from taizhang.web.registers.entries.corrections import (
     list_unexplained,
     read_reason,
 )
-from taizhang.web.registers.entries.editing import find_sealed, lock_entries_for_post, write_initial
+from taizhang.web.registers.entries.editing import (
+    find_edited_values,
+    find_sealed,
+    list_own_waiting,
+    lock_entries_for_post,
+    write_initial,
+)
 from taizhang.web.registers.entries.locks import load_protected, lock_fields, lock_new_fields
 from taizhang.web.registers.entries.proposed_keeper import propose_keeper
 from taizhang.web.registers.forms import GridForm
@@ -153,14 +159,17 @@ def _build_rows(request: PageRequest, register: Register, keepers: Keepers, entr
     data = request.POST or None
     sent = (name for name in request.POST if name.startswith("new-") and name.endswith(f"-{definition.key}"))
     blank = len(list(sent)) if data else BLANK
-    names = find_names(definition.typed_fields.values(), [shown_entry.values for shown_entry in entries], request.on)
     rows = []
     states = load_protected(request, entries)
     locks = lock_fields(request, states)
-    shown = {state.entry.pk: state.entry.values for state in states}
-    decided = find_decided_fields(request, entries)
+    shown = {entry.pk: entry.values for entry in entries}
+    decided = {key: set(codes) for key, codes in find_decided_fields(request, entries).items()}
+    for state in states:
+        shown[state.entry.pk] = find_edited_values(request, state)
+        decided[state.entry.pk].difference_update(list_own_waiting(request, state))
+    names = find_names(definition.typed_fields.values(), list(shown.values()), request.on)
     for entry in entries:
-        values = shown.get(entry.pk, entry.values)
+        values = shown[entry.pk]
         initial = write_initial(definition.typed_fields, values, names, cells=True)
         options = {"prefix": str(entry.pk), "initial": initial, "locked": locks.get(entry.pk, {})}
         rows.append(

@@ -49,7 +49,10 @@ def publish_resolution(district):
 
 @event(3)
 def change_amount(district):
-    """Change an amount on its page, with a reason or as a form does that has none."""
+    """Change an amount on its page, with a reason or as a form does that has none.
+
+    An amount that a meeting has voted on counts until a second person approves the change.
+    """
     matter = _choose_matter(district, bool)
     values = Entry.objects.get(pk=matter.pk).values
     amount = matter.amount + 720_000
@@ -57,6 +60,10 @@ def change_amount(district):
     reason = {"correction-reason": because} if because else {}
     with must_succeed():
         district.office().submit(f"/{matter.path}/change/", **(values | {"amount": amount}), **reason)
+    for proposal in StepTaken.objects.proposals().filter(entry=matter.pk):
+        assert Entry.objects.get(pk=matter.pk).values == values, "One person has changed a voted amount."
+        with must_succeed():
+            district.office(colleague=1).send(f"registers/steps/{proposal.pk}/confirmation")
     if matter.voted:
         matter.corrections.append((matter.amount, amount, because))
     matter.amount = amount

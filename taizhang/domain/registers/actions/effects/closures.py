@@ -9,6 +9,8 @@ For example, a branch records a step that requires an amount, and the street off
 longer change the amount. A user of the street office can, but the change becomes a proposal for a second person. Fields
 outside the basis stay open.
 
+A vote (`decisions/votes.py`) refuses nobody. Any change of its values waits for the approval of the office above.
+
 `Closure` and the basis are defined in `steps/closures.py`, and `Rights` in `entries/rights.py`. The functions here only
 refuse, or return what needs approval. Their callers create the proposals.
 """
@@ -19,8 +21,10 @@ from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Account
+from taizhang.domain.registers.actions.effects.proposals import has_second_person
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.calculation.step_order import can_be_returned
+from taizhang.domain.registers.decisions.votes import find_votes
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields, refuse_not_filler, require_keeper
@@ -57,6 +61,17 @@ def _load_protections(
     closures = find_protections(states, by.on)
     organizations = {*(state.entry.organization_id for state in states), *list_offices(closures)}
     return closures, Rights.of(by, organizations, account)
+
+
+def _load_votes(states: Sequence[EntryState], by: Actor) -> dict[UUID, list[Closure]]:
+    """Return the locks of votes that bind the user, keyed by entry id. An office's only reviewer decides alone."""
+    votes = find_votes(states, by.on)
+    if not votes:
+        return {}
+    by_office = {vote.office_id: vote for entry_votes in votes.values() for vote in entry_votes}
+    rights = Rights.of(by, by_office)
+    alone = {key for key, vote in by_office.items() if rights.acts_for(key) and not has_second_person(vote, by)}
+    return {key: [vote for vote in entry_votes if vote.office_id not in alone] for key, entry_votes in votes.items()}
 
 
 def _lock_fields(state: EntryState, closures: Sequence[Closure], rights: Rights) -> dict[str, Refused]:
@@ -105,6 +120,7 @@ def protect_values(entries: Sequence[Entry], changed: Mapping[UUID, Collection[s
     """
     states = load_states([entry for entry in entries if is_protected(entry.register.definition)], by.on)
     closures, rights = _load_protections(states, by)
+    votes = _load_votes(states, by)
     faults = {}
     waiting = {}
     for state in states:
@@ -112,7 +128,7 @@ def protect_values(entries: Sequence[Entry], changed: Mapping[UUID, Collection[s
         locked = _lock_fields(state, closures.get(entry_id, ()), rights)
         if refusals := [locked[code] for code in changed[entry_id] if code in locked]:
             faults[entry_id] = refusals[-1]
-        affected_closures = _filter_based_on(closures.get(entry_id, ()), changed[entry_id])
+        affected_closures = _filter_based_on([*closures.get(entry_id, ()), *votes.get(entry_id, ())], changed[entry_id])
         if deciding := _find_closure_needing_approval(affected_closures, rights):
             waiting[entry_id] = replace(
                 deciding, basis=_find_waiting_fields(state, affected_closures, changed[entry_id])
@@ -152,12 +168,14 @@ def protect_rows(rows: Sequence[LogRow], by: Actor) -> dict[LogRow, UUID]:
     rows = _filter_protectable_rows(rows)
     states = load_states(list({row.entry for row in rows}), by.on) if rows else []
     closures, rights = _load_protections(states, by)
+    votes = _load_votes(states, by)
     offices = {}
     for row in rows:
         affected_closures = [closure for closure in closures.get(row.entry_id, ()) if _rests_on(closure, row)]
         for closure in affected_closures:
             if not rights.acts_for(closure.office_id):
                 raise EntriesRefused({row.entry_id: closure.refusal(find_log(row).label)})
+        affected_closures += [vote for vote in votes.get(row.entry_id, ()) if _rests_on(vote, row)]
         if deciding := _find_closure_needing_approval(affected_closures, rights):
             offices[row] = deciding.office_id
     return offices
@@ -166,7 +184,7 @@ def protect_rows(rows: Sequence[LogRow], by: Actor) -> dict[LogRow, UUID]:
 def _filter_protectable_rows(rows: Sequence[LogRow]) -> list[LogRow]:
     """Return the log rows among `rows` that a step could lock against changes.
 
-    Only a step that is reviewed, or passed to another organisation, locks the logs on which it is based.
+    Only a step that is reviewed, voted on, or passed to another organisation, locks the logs on which it is based.
     """
     logs = {(row.entry.register, row.log) for row in rows}
     protected_logs = {(register, log) for register, log in logs if _is_read(register.definition, log)}
@@ -174,8 +192,12 @@ def _filter_protectable_rows(rows: Sequence[LogRow]) -> list[LogRow]:
 
 
 def _is_read(definition: RegisterDefinition, log: str) -> bool:
-    """Check whether any step that can be sent back is based on the log `log`."""
-    steps = (step for step in definition.steps.values() if can_be_returned(definition, step))
+    """Check whether any vote, or any step that can be sent back, is based on the log `log`."""
+    steps = (
+        step
+        for step in definition.steps.values()
+        if can_be_returned(definition, step) or step.code in definition.voting_steps
+    )
     return any(log in find_basis(definition, step) for step in steps)
 
 

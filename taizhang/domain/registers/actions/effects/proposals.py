@@ -3,18 +3,20 @@
 Nothing changes until a second person approves the proposal.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
+from uuid import UUID
 
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.reasons import REGISTER_REASON, join_reasons, split_reasons
 from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.actions.effects.submissions import submit_step, withdraw_step
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.models.entries import Proposal
-from taizhang.domain.registers.steps.closures import Closure
+from taizhang.domain.registers.steps.closures import Closure, is_protected
 from taizhang.domain.registers.steps.rules import refuse_while_proposed
 from taizhang.domain.registers.turns.audiences import find_holders
 from taizhang.domain.registers.values.refusals import EntriesRefused
@@ -70,21 +72,78 @@ def propose_values(entry: Entry, closure: Closure, changes: Mapping[str, Any], b
     """Propose new values for fields of an entry on which a confirmed step is based.
 
     The proposal replaces a waiting correction by the same author, so `changes` must include that correction's values.
-    If the same values are already waiting, that proposal is returned.
+    Those that stay as they were keep their reasons. If the same values are already waiting, that proposal is returned.
     """
     fields = list(dict.fromkeys(map(field_code, changes)))
     waiting = entry.steps_taken.proposals().filter(proposes=Proposal.CORRECTION).first()
     if waiting and waiting.proposed_fields:
-        if all(code in waiting.proposed_fields and is_same(changes, read_changes(waiting), code) for code in fields):
+        is_own = waiting.by_person_id == by.person_id
+        repeated = _list_repeated(waiting, changes)
+        takes_back = is_own and len(fields) < len(waiting.proposed_fields)
+        if len(repeated) == len(fields) and not takes_back:
             report_waiting(waiting.pk)
             return waiting
-        if waiting.by_person_id == by.person_id:
-            because = because or waiting.note
+        if is_own:
+            because = _combine_reasons(waiting, changes, because)
             withdraw_step(waiting, "", by)
     values = apply_changes({}, changes)
     return propose(
         entry, closure, Proposal.CORRECTION, by, note=because, proposed_fields=fields, proposed_values=values
     )
+
+
+def find_own_corrections(entries: Sequence[Entry], by: Actor) -> dict[UUID, StepTaken]:
+    """Return the user's waiting corrections of the values of `entries`, keyed by entry id."""
+    protected = [entry for entry in entries if is_protected(entry.register.definition)]
+    if not protected:
+        return {}
+    own = StepTaken.objects.proposals().filter(entry__in=protected, by_person_id=by.person_id)
+    return {proposal.entry_id: proposal for proposal in own if proposal.proposed_fields}
+
+
+def withdraw_request(proposal: StepTaken, because: str, by: Actor) -> None:
+    """Withdraw a waiting proposal that its author no longer wants, and audit that."""
+    withdraw_step(proposal, because, by)
+    note_proposal("registers.withdraw-proposal", proposal, because, by)
+
+
+def _list_repeated(proposal: StepTaken, changes: Mapping[str, Any]) -> list[str]:
+    """List the codes of the fields to which `changes` give the same value as `proposal`."""
+    given = set(map(field_code, changes))
+    proposed = read_changes(proposal)
+    return [code for code in proposal.proposed_fields or () if code in given and is_same(changes, proposed, code)]
+
+
+def _combine_reasons(waiting: StepTaken, changes: Mapping[str, Any], because: str) -> str:
+    """Return the reason of a proposal of `changes` that replaces the proposal `waiting`.
+
+    A value that is changed again without a new reason keeps its old one. Refuse if the reasons together are too long.
+    """
+    reasons = _map_reasons(waiting)
+    repeated = _list_repeated(waiting, changes)
+    fields = set(map(field_code, changes))
+    is_new = len(repeated) < len(fields)
+    kept = repeated if because else [code for code in reasons if code in fields]
+    combined = join_reasons(*(reasons[code] for code in kept), because if is_new else "")
+    if len(combined) > REGISTER_REASON.max_length:
+        raise EntriesRefused({waiting.entry_id: refuse_while_proposed(waiting)})
+    return combined
+
+
+def _map_reasons(proposal: StepTaken) -> dict[str, str]:
+    """Map each field of a proposed correction to the reason that was given for it.
+
+    A proposal stores all its reasons in one text, so they are told apart by the proposals that it has replaced.
+    """
+    corrections = StepTaken.objects.filter(entry=proposal.entry_id, proposes=Proposal.CORRECTION, pk__lt=proposal.pk)
+    withdrawn = corrections.filter(removed_at=proposal.at, confirmed_by_name="", returned_at=None)
+    kept = {}
+    if replaced := withdrawn.filter(by_person_id=proposal.by_person_id).order_by("pk").last():
+        earlier = _map_reasons(replaced)
+        kept = {code: earlier[code] for code in _list_repeated(replaced, read_changes(proposal))}
+    known = split_reasons(join_reasons(*kept.values()))
+    added = join_reasons(*(reason for reason in split_reasons(proposal.note) if reason not in known))
+    return dict.fromkeys(proposal.proposed_fields or (), added or proposal.note) | kept
 
 
 def read_changes(proposal: StepTaken) -> dict[str, Any]:

@@ -39,7 +39,14 @@ from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.closures import protect_entries, protect_values, require_unpaid
 from taizhang.domain.registers.actions.effects.deadlines import end_deadlines, issue_first_deadlines, update_deadlines
 from taizhang.domain.registers.actions.effects.presence import restore_participations
-from taizhang.domain.registers.actions.effects.proposals import has_second_person, propose, propose_values, read_changes
+from taizhang.domain.registers.actions.effects.proposals import (
+    find_own_corrections,
+    has_second_person,
+    propose,
+    propose_values,
+    read_changes,
+    withdraw_request,
+)
 from taizhang.domain.registers.actions.effects.revocations import reopen_invalidated_steps
 from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
 from taizhang.domain.registers.actions.effects.yearly_plans import renew_plans
@@ -56,6 +63,7 @@ from taizhang.domain.registers.models import Correction, Entry, Participation, R
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.signals import entries_changed, entries_corrected, entry_restored
+from taizhang.domain.registers.steps.rules import refuse_while_proposed
 from taizhang.domain.registers.turns.notifications import notify_proposed, notify_recorded, notify_removed
 from taizhang.domain.registers.values.keys import name_entries
 from taizhang.domain.registers.values.memberships import find_step_days
@@ -305,20 +313,28 @@ def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], because: str = 
     `changes` maps entry ids to parsed values (from `read_values` or `store_cell`), with None to clear a field.
 
     Lower organisations cannot change the values on which a confirmed step is based. If the confirming office changes
-    them, the change becomes a proposal for a second person.
+    them, the change becomes a proposal for a second person. So does anybody's change of a value that was voted on. A
+    field that is given its stored value is taken out of the user's own waiting proposal.
     """
     because = require_reason(because, REGISTER_REASON) if because.strip() else ""
     rows = lock_entries(changes)
     names = NameLookup(by.on)
     changes = {row.pk: _complete_changes(row, changes[row.pk], names) for row in rows}
     changed = {row.pk: fields for row in rows if (fields := _find_changed(row, changes[row.pk]))}
-    rows = [row for row in rows if row.pk in changed]
-    closures = protect_values(rows, changed, by)
+    changing = [row for row in rows if row.pk in changed]
+    closures = protect_values(changing, changed, by)
     # Here `closure.basis` holds only the fields that must wait. `direct` is the rest, and `held` is those fields.
     direct = {key: drop_cells(changes[key], closure.basis) for key, closure in closures.items()}
-    apply_corrections(rows, {**changes, **direct}, by, because=because)
     held = {key: restore_cells(changes[key], sorted(closure.basis)) for key, closure in closures.items()}
-    return _propose_corrections([row for row in rows if row.pk in held], held, because, by) if held else []
+    own = find_own_corrections(rows, by)
+    for row in rows:
+        if earlier := own.get(row.pk):
+            # A field that the user has given again leaves the proposal, unless its new value is held too.
+            given = _list_given_again(row, earlier, changes[row.pk], names)
+            if given or row.pk in held:
+                held[row.pk] = drop_cells(read_changes(earlier), given) | held.get(row.pk, {})
+    apply_corrections(changing, {**changes, **direct}, by, because=because)
+    return _propose_corrections([row for row in rows if row.pk in held], held, own, because, by) if held else []
 
 
 def _complete_changes(entry: Entry, changes: Mapping[str, Any], names: NameLookup) -> Mapping[str, Any]:
@@ -328,17 +344,29 @@ def _complete_changes(entry: Entry, changes: Mapping[str, Any], names: NameLooku
     return _find_rules(entry.register).complete_changes(entry, changes)
 
 
+def _list_given_again(entry: Entry, waiting: StepTaken, changes: Mapping[str, Any], names: NameLookup) -> set[str]:
+    """Return the fields of the proposal `waiting` that `changes` give again, with the fields derived from those."""
+    given = [code for code in waiting.proposed_fields or () if is_given(changes, code)]
+    if not given:
+        return set()
+    return set(map(field_code, _complete_changes(entry, restore_cells(read_changes(waiting), given), names)))
+
+
 def _propose_corrections(
-    rows: Sequence[Entry], changes: dict[UUID, dict[str, Any]], because: str, by: Actor
+    rows: Sequence[Entry], changes: dict[UUID, dict[str, Any]], own: Mapping[UUID, StepTaken], because: str, by: Actor
 ) -> list[StepTaken]:
     """Submit corrections of register entries for approval, and return the proposals.
 
-    Each proposal includes any correction of that entry by the same author that is still waiting. The corrections are
-    first applied and rolled back, so that invalid ones are refused at once.
+    Each proposal replaces the author's waiting one in `own`. If nothing is left that needs approval, that one is only
+    withdrawn. The corrections are first applied and rolled back, so that invalid ones are refused at once.
     """
-    for earlier_proposal in StepTaken.objects.proposals().filter(entry__in=rows, by_person_id=by.person_id):
-        changes[earlier_proposal.entry_id] = read_changes(earlier_proposal) | changes[earlier_proposal.entry_id]
     closures = protect_values(rows, {row.pk: _find_changed(row, changes[row.pk]) for row in rows}, by)
+    for row in rows:
+        if row.pk in own and row.pk not in closures:
+            withdraw_request(own[row.pk], because, by)
+            # A field that waited only because a check compares it with a confirmed one is now free.
+            apply_corrections([row], changes, by, because=own[row.pk].note)
+    rows = [row for row in rows if row.pk in closures]
     with attempt(), log_rows():
         apply_corrections([copy(row) for row in rows], changes, by)
     proposals = [propose_values(row, closures[row.pk], changes[row.pk], because, by) for row in rows]
@@ -504,6 +532,8 @@ def restore_entry(*, entry: Entry, by: Actor) -> None:
     locked = Entry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
     _require_writable([locked])
     protect_entries([locked], by)
+    if locked.removed_at is None and (waiting := locked.steps_taken.proposals().first()):
+        raise refuse_while_proposed(waiting)
     rules = _find_rules(locked.register)
     if locked.person_id is None:
         rules.prepare([locked], by)

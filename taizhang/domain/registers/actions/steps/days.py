@@ -10,7 +10,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
 from taizhang.domain.registers.actions.effects.progress import update_progress
-from taizhang.domain.registers.actions.effects.proposals import propose
+from taizhang.domain.registers.actions.effects.proposals import propose, withdraw_request
 from taizhang.domain.registers.actions.entries.entries import lock_entry
 from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
 from taizhang.domain.registers.calculation.states import EntryState, load_states
@@ -21,7 +21,7 @@ from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.steps.closures import Closure, list_offices
 from taizhang.domain.registers.steps.eligibility import require_eligible
 from taizhang.domain.registers.steps.handovers import find_protections
-from taizhang.domain.registers.steps.rules import require_day
+from taizhang.domain.registers.steps.rules import refuse_while_proposed, require_day
 from taizhang.domain.registers.turns.corrections import notify_redated
 from taizhang.kernel.errors import N_, Refused
 
@@ -30,7 +30,8 @@ from taizhang.kernel.errors import N_, Refused
 def correct_step_day(*, step: StepTaken, on: date, by: Actor) -> StepTaken | None:
     """Correct the day of a taken step. The new day must fit the days of the entry's other steps.
 
-    Return a proposal if the step was confirmed and a second person must approve, and otherwise None.
+    Return a proposal if the step was confirmed and a second person must approve, and otherwise None. The stored day
+    withdraws the user's own waiting correction of it.
     """
     entry = lock_entry(step.entry)
     state = load_states([entry], by.on)[0]
@@ -42,6 +43,11 @@ def correct_step_day(*, step: StepTaken, on: date, by: Actor) -> StepTaken | Non
     if refused := find_day_lock(state, taken, closures.get(entry.pk, []), rights):
         raise refused
     if on == taken.day:
+        waiting = state.correction
+        if waiting and waiting.reopens_id == taken.pk and waiting.day != on:
+            if waiting.by_person_id != by.person_id or waiting.meeting_id != taken.meeting_id:
+                raise refuse_while_proposed(waiting)
+            withdraw_request(waiting, "", by)
         return None
     require_day(rewind(state, taken), state.definition.steps[taken.step], on)
     require_eligible(state, state.definition.steps[taken.step], on)

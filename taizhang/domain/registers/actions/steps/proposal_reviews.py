@@ -12,9 +12,15 @@ from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.closures import require_open_fields, require_unpaid, require_unsettled
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
 from taizhang.domain.registers.actions.effects.progress import update_progress
-from taizhang.domain.registers.actions.effects.proposals import note_proposal, propose, read_changes, read_columns
+from taizhang.domain.registers.actions.effects.proposals import (
+    note_proposal,
+    propose,
+    read_changes,
+    read_columns,
+    withdraw_request,
+)
 from taizhang.domain.registers.actions.effects.revocations import reopen_duty, undo_last_step
-from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step
+from taizhang.domain.registers.actions.effects.submissions import remove_step
 from taizhang.domain.registers.actions.entries.entries import apply_corrections, mark_entries_removed
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.entries.dependants import ask_before_undoing
@@ -101,8 +107,7 @@ def withdraw_proposal(proposal: StepTaken, because: str, by: Actor) -> None:
         rule = N_("Only {name}, who entered this, can withdraw it.")
         raise Refused(rule, N_("Send it back instead."), code="registers.row.author", name=proposal.by_name)
     _require_reversible(proposal)
-    withdraw_step(proposal, REGISTER_REASON.clean(because), by)
-    note_proposal("registers.withdraw-proposal", proposal, proposal.removed_because, by)
+    withdraw_request(proposal, REGISTER_REASON.clean(because), by)
 
 
 def _require_reversible(proposal: StepTaken) -> None:
