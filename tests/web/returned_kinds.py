@@ -11,20 +11,28 @@ from taizhang.domain.duties.actions.waivers import answer_explanations, explain_
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.forms.actions import reopen_answers, submit_answer
 from taizhang.domain.inspections.findings.actions.findings import return_rectification
-from taizhang.domain.inspections.findings.actions.rectification import submit_rectification, withdraw_rectification
+from taizhang.domain.inspections.findings.actions.rectification import (
+    RectificationPlan,
+    plan_rectification,
+    submit_rectification,
+    withdraw_rectification,
+)
 from taizhang.domain.inspections.models import Finding
 from taizhang.domain.records.actions.corrections import request_correction, return_correction
 from taizhang.domain.records.actions.records import revise_record, submit_record, withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.actions.entries.entries import change_entry
 from taizhang.domain.registers.actions.logs.reviews import return_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps import steps
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.reports.actions.handovers import pass_report
-from taizhang.domain.reports.actions.reports import draft_report, return_report
+from taizhang.domain.reports.actions.reports import change_wording, draft_report, return_report
+from taizhang.domain.reports.documents import report_wording
+from taizhang.domain.reports.typesetting.document import Paragraph
 from taizhang.kernel.periods import Period
 from taizhang.modules.dues.actions.remittances import decide_remittance
 from taizhang.modules.dues.models import Remittance
@@ -35,6 +43,7 @@ from tests.support.factories import assignments, burden, cases, dues, duties, el
 from tests.support.scenarios.district import actor, gathering
 
 TYPED = "已走访十二户"
+CHANGED = "又走访了两户"
 DUE = date(2018, 6, 4)
 REGISTER = """
 register: repairs
@@ -76,6 +85,12 @@ class Work:
     withdraw: Callable | None = None
     is_overdue: Callable[[date], set[bool]] | None = None
     last_day: date = DUE
+    # These submit the work again, with `CHANGED` in it or unchanged with the sentence `because`.
+    change: Callable | None = None
+    reply: Callable | None = None
+    # Where the reviewer decides: on the to-do page, and on the page of the work.
+    is_in_to_do: bool = True
+    is_on_page: bool = True
 
 
 def ask_duty(duty, on):
@@ -100,6 +115,8 @@ def record(town):
         withdraw=lambda by: withdraw_record(activity=rows.get(), by=by),
         is_overdue=partial(ask_duty, duty),
         last_day=duty.grace_until,
+        change=partial(revise_record, entry=replace(entry, topics=(CHANGED,))),
+        is_on_page=False,
     )
 
 
@@ -110,6 +127,7 @@ def correction(town):
         f"/records/{approved.pk}/",
         partial(request_correction, entry=replace(RecordEntry.of(approved), minutes=TYPED)),
         lambda **values: return_correction(correction=approved.corrections.open().get(), **values),
+        change=partial(request_correction, entry=replace(RecordEntry.of(approved), minutes=CHANGED)),
     )
 
 
@@ -120,18 +138,28 @@ def assignment(town):
         partial(answers.answer_assignment, duty=duty, words=TYPED),
         partial(answers.return_answer, duty=duty),
         withdraw=partial(answers.withdraw_answer, duty=duty),
+        change=partial(answers.answer_assignment, duty=duty, words=CHANGED),
+        reply=lambda because, by: answers.answer_assignment(duty=duty, words=TYPED + because, by=by),
+        is_in_to_do=False,
         is_overdue=partial(ask_duty, duty),
     )
 
 
 def rectification(town):
     finding = inspections.undertaken(inspections.finding(inspections.visited(town.first), DUE))
+
+    def replan(by):
+        plan_rectification(finding=finding, entry=RectificationPlan(CHANGED, town.secretary.person), by=by)
+        submit_rectification(finding=finding, by=by)
+
     return Work(
         f"/findings/{finding.pk}/",
         partial(submit_rectification, finding=finding, words=TYPED),
         partial(return_rectification, finding=finding),
         reviewer="district_officer",
         withdraw=partial(withdraw_rectification, finding=finding),
+        change=replan,
+        reply=lambda because, by: submit_rectification(finding=finding, words=because, by=by),
         is_overdue=lambda on: {Finding.objects.overdue(on).exists()},
     )
 
@@ -146,12 +174,21 @@ def step(town, text=REGISTER):
         is_red = keep_light(Entry.objects.filter(pk=entry.pk), entry.register.definition, "red", on).exists()
         return {is_red, load_states([entry], on)[0].light == "red", *ask_duty(duty, on)}
 
+    def take(by, because=""):
+        return steps.take_step(entry=entry, step="finished", on=by.on, words=TYPED, because=because, by=by)
+
+    def rename(by):
+        change_entry(entry=entry, values={"name": CHANGED}, by=by)
+        take(by)
+
     return Work(
         f"/registers/entries/{entry.pk}/",
-        lambda by: steps.take_step(entry=entry, step="finished", on=by.on, words=TYPED, by=by),
+        take,
         lambda **values: steps.return_step(step=waiting.get(), **values),
         withdraw=lambda by: steps.undo_step(step=waiting.get(), because="填错", by=by),
         is_overdue=is_overdue,
+        change=rename,
+        reply=take,
     )
 
 
@@ -165,6 +202,7 @@ def log_row(town):
         f"/registers/entries/{entry.pk}/",
         partial(add_log_rows, entry=entry, log="visits", rows=[LogInput(date(2018, 5, 31), {"words": TYPED})]),
         lambda **values: return_log_row(row=entry.log_rows.waiting().get(), **values),
+        change=partial(add_log_rows, entry=entry, log="visits", rows=[LogInput(date(2018, 5, 31), {"words": CHANGED})]),
     )
 
 
@@ -185,13 +223,22 @@ def form(town):
 def report(town):
     by = actor(town.street_officer)
     draft = draft_report(kind="monthly-report", office=town.street, period=Period.parse("2018-M04"), by=by)
+    hand_over = partial(pass_report, report=draft, person_id=town.district_officer.person_id)
+
+    def reword(by):
+        wording = report_wording(draft)
+        change_wording(report=draft, wording=replace(wording, blocks=(*wording.blocks, Paragraph((CHANGED,)))), by=by)
+        hand_over(by=by)
+
     return Work(
         f"/reports/{draft.pk}/",
-        partial(pass_report, report=draft, person_id=town.district_officer.person_id),
+        hand_over,
         partial(return_report, report=draft),
         submitter="street_officer",
         reviewer="district_officer",
         typed=draft.title,
+        change=reword,
+        reply=hand_over,
     )
 
 

@@ -16,6 +16,7 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.actions.logs.reviews import confirm_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_row
 from taizhang.domain.registers.models import LogRow
+from taizhang.kernel.errors import Refused
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of, read_to_do
 from tests.web import returned_kinds as kinds
@@ -39,6 +40,18 @@ KINDS = {
     "send_back_record": kinds.record,
 }
 TIMED = (kinds.record, kinds.assignment, kinds.rectification, kinds.step, kinds.received_step)
+REPLY = "两户已迁出"
+# The reviewer of these reads no comparison, for the reason given.
+UNCOMPARED = {
+    kinds.case_answer: "The case's page shows the whole conversation.",
+    kinds.election: "Its record is reviewed like any other.",
+    kinds.explanation: "It is one sentence, and the duty's page shows only the last.",
+    kinds.form: "Nobody reviews an answer.",
+    kinds.remittance: "A disputed remittance ends, and the next is another.",
+}
+COMPARED = [*(kind for kind in KINDS.values() if kind not in UNCOMPARED), kinds.received_step]
+# The forms of these have no input for a sentence.
+WITHOUT_REPLY = (kinds.record, kinds.correction, kinds.log_row)
 # These end a request for good, or undo the user's own act, so nothing is to be corrected.
 FINAL = """decide_entry_days decide_exemptions decide_relief decide_veto decline_reading reject_override
 reject_recovery"""
@@ -52,6 +65,7 @@ class Course:
 
     def __init__(self, town, kind):
         self.work = kind(town)
+        self.was_returned = False
         self.submitter = getattr(town, self.work.submitter)
         self.reviewer = getattr(town, self.work.reviewer)
 
@@ -62,9 +76,13 @@ class Course:
         return actor(account, datetime.combine(self.day(days), time(2), UTC))
 
     def submit(self, days):
-        return self.work.submit(by=self.by(self.submitter, days))
+        by = self.by(self.submitter, days)
+        return (
+            self.work.reply(because=REPLY, by=by) if self.was_returned and self.work.reply else self.work.submit(by=by)
+        )
 
     def send_back(self, days):
+        self.was_returned = True
         self.work.send_back(because=BECAUSE, by=self.by(self.reviewer, days))
 
     def withdraw(self, days):
@@ -85,6 +103,17 @@ def open_correction(client, page):
     """Return the text of the page on which the work is corrected."""
     links = page.xpath("//*[@data-returned]//a[contains(., '修改')]/@href")
     return client.get(links[0]).text if links else html.tostring(page, encoding="unicode")
+
+
+def read_resubmissions(course):
+    """Yield the text of each page on which the reviewer decides, and that of its note about the earlier return."""
+    client = browser_of(course.reviewer)
+    pages = [open_page(client, "/inbox/")] if course.work.is_in_to_do else []
+    if course.work.is_on_page:
+        pages.append(open_page(client, course.work.address))
+    for page in pages:
+        [note] = page.xpath("//*[@data-resubmitted]")
+        yield page.text_content(), note.text_content()
 
 
 def test_every_action_that_sends_work_back_has_a_kind():
@@ -110,8 +139,41 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
     assert ("6月7日" in read_return(page)) or kind not in TIMED
     assert work.typed in open_correction(client, page)
     assert BECAUSE in read_return(open_page(browser_of(course.reviewer), work.reviewer_address or work.address))
-    work.submit(by=actor(course.submitter, SEED.at))
+    (work.change or work.submit)(by=actor(course.submitter, SEED.at + timedelta(minutes=1)))
     assert not read_return(open_page(client, work.address))
+    if kind in COMPARED:
+        for page, note in read_resubmissions(course):
+            assert BECAUSE in note and kinds.CHANGED in (page if kind is kinds.correction else note)
+
+
+@pytest.mark.parametrize("kind", [kind for kind in COMPARED if kind not in WITHOUT_REPLY])
+def test_unchanged_work_comes_back_only_with_a_sentence_which_its_reviewer_reads(town, kind):
+    course = Course(town, kind)
+    work = course.work
+    by = actor(course.submitter, SEED.at)
+    work.submit(by=by)
+    work.send_back(because=BECAUSE, by=actor(course.reviewer, SEED.at))
+    with pytest.raises(Refused) as refused:
+        work.reply(because="", by=by)
+    assert refused.value.code == "reviews.unchanged"
+    work.reply(because=REPLY, by=by)
+    for _page, note in read_resubmissions(course):
+        assert BECAUSE in note and REPLY in note
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "path"), [(kinds.step, "reply-to-return", "steps/"), (kinds.report, "because", "handover/")]
+)
+def test_the_form_of_returned_work_asks_for_the_sentence(town, kind, name, path):
+    course = Course(town, kind)
+    course.work.submit(by=actor(course.submitter, SEED.at))
+    course.work.send_back(because=BECAUSE, by=actor(course.reviewer, SEED.at))
+    client = browser_of(course.submitter)
+    [form] = open_page(client, course.work.address).xpath(f"//form[contains(@action, '{path}')][.//*[@name='{name}']]")
+    values = dict(form.form_values()) | {"to": town.district_officer.person_id}
+    assert "退回后未作任何修改" in client.post(form.action, values, follow=True).text
+    client.post(form.action, values | {name: REPLY})
+    assert all(REPLY in note for _page, note in read_resubmissions(course))
 
 
 @pytest.mark.parametrize("kind", TIMED)

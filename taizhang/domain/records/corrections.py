@@ -9,6 +9,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.models import PlacedQuerySet
 from taizhang.domain.records.false_records import is_false
+from taizhang.domain.reviews.resubmissions import Resubmission
 from taizhang.kernel.workflow import State
 
 OPEN_STATES = ("waiting", "returned")
@@ -91,3 +92,14 @@ class Correction(BaseModel):
 
     def __str__(self) -> str:
         return f"{self.activity_id} {self.state}"
+
+    def find_resubmission(self) -> Resubmission | None:
+        """Return why the request that this one replaces was sent back, or None if it was not.
+
+        The content of a replaced request is cleared, so the reviewer compares this one with the approved record.
+        """
+        earlier = Correction.objects.filter(activity=self.activity_id).exclude(pk=self.pk)
+        last = earlier.exclude(state=CorrectionState.REPLACED, decided_at=None).order_by("at", "pk").last()
+        if last is None or last.state != CorrectionState.REPLACED or last.decided_at is None:
+            return None
+        return Resubmission(last.answer, last.decided_by_name, last.decided_at, None)

@@ -103,7 +103,7 @@ class DifferenceDetail:
             form=AnswerForm(url, answers, max_length=CORRECTION_ANSWER.max_length),
             text=correction.because,
             author=correction.by_name,
-            content=TemplateFragment("records/difference.html", {"difference": self}),
+            content=TemplateFragment("records/difference.html", {"difference": self, "correction": correction}),
         )
 
 

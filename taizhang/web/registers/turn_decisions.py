@@ -10,7 +10,6 @@ from django.utils.translation import gettext
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import StepTaken, TurnKind
-from taizhang.domain.registers.steps.returns import find_last_row_return, find_last_step_return
 from taizhang.domain.registers.steps.sentences import describe_done, describe_state
 from taizhang.domain.registers.turns.filters import REVIEWS
 from taizhang.kernel.errors import Refused
@@ -18,6 +17,7 @@ from taizhang.web.decisions import Act, Decision, TemplateFragment
 from taizhang.web.registers.entries.answers import offer_acknowledgement, offer_review, offer_row_review, offer_step
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.meetings import list_meeting_lines
+from taizhang.web.registers.entries.resubmissions import describe_resubmitted_row, describe_resubmitted_step
 from taizhang.web.registers.entries.step_card import StepCard
 from taizhang.web.registers.entries.step_lines import list_stages
 from taizhang.web.registers.logs.cards import list_logs
@@ -89,8 +89,8 @@ def _describe_row(card: StepCard, show: Show, row_id: UUID | None) -> Decision |
     for log in list_logs(card.request, card.state, {}, card.rights):
         for waiting in log.waiting:
             if waiting.row.pk == row_id and log.may_write and waiting.may_confirm:
-                returned = find_last_row_return(waiting.row)
-                context = {"one": log, "waiting": waiting, "shown": show, "returned": returned}
+                resubmission = describe_resubmitted_row(card.state, waiting.row)
+                context = {"one": log, "waiting": waiting, "shown": show, "resubmission": resubmission}
                 content = TemplateFragment("registers/answers/row.html", context)
                 return replace(offer_row_review(card.state, waiting), facts=_list_facts(card, show), content=content)
     return None
@@ -131,13 +131,12 @@ def _describe_step(card: StepCard, show: Show, code: str) -> Decision | None:
 
 def _show_step(card: StepCard, show: Show, taken: StepTaken) -> TemplateFragment:
     state = card.state
-    returned = find_last_step_return(taken)
     context: dict[str, Any] = {
         "steps": card,
         "definition": state.definition,
         "taken": taken,
         "done": describe_done(state, state.definition.steps[taken.step], is_inside=True) if taken.confirmed else None,
-        "returned": returned if returned and card.may_read(returned) else None,
+        "resubmission": describe_resubmitted_step(card, taken),
         "lines": [line for stage in list_stages(state) for line in stage.lines],
         "meetings": list_meeting_lines(card.request, state),
         "proposed": list_proposed(state, show),

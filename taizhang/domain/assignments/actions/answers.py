@@ -15,6 +15,7 @@ from taizhang.domain.assignments.notifications import (
     withdraw_answer_notice,
     withdraw_unread,
 )
+from taizhang.domain.assignments.resubmissions import find_resubmission
 from taizhang.domain.duties.actions.decisions import postpone_duties
 from taizhang.domain.duties.givers import require_giver
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -23,6 +24,7 @@ from taizhang.domain.records.actions.decisions import close_decision, reopen_dec
 from taizhang.domain.records.actions.evidence import Upload
 from taizhang.domain.records.models import Closing
 from taizhang.domain.reviews.corrections import find_correction_deadline
+from taizhang.domain.reviews.resubmissions import require_change_or_reply
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -40,7 +42,9 @@ def answer_assignment(
         raise Refused(N_("This assignment asks for a file."), N_("Choose a file."), code="assignments.file")
     is_first = not Fulfilment.objects.filter(duty=duty).exists()
     closing = close_decision(duty=duty, done_on=done_on or by.on, words=words, upload=upload, needs_words=False, by=by)
-    Recipient.objects.filter(duty=duty).exclude(returned_because="").update(returned_because="")
+    was_returned = Recipient.objects.filter(duty=duty).exclude(returned_because="").update(returned_because="")
+    if was_returned and (resubmission := find_resubmission(closing)):
+        require_change_or_reply(is_changed=resubmission.changes != [])
     withdraw_unread([duty])
     if is_first and duty.organization_id != assignment.organization_id:
         notify_giver(assignment, by)
@@ -80,14 +84,15 @@ def return_answer(*, duty: Duty, because: str, by: Actor) -> None:
     assignment = _lock_assignment(duty)
     require_giver(assignment.organization_id, by)
     duty.refresh_from_db(fields=["due_on"])
-    done_on = Fulfilment.objects.filter(duty=duty).values_list("held_on", flat=True).first()
+    fulfilment = Fulfilment.objects.filter(duty=duty).first()
     _reopen(duty, assignment, by)
-    deadline = find_correction_deadline(duty.due_on, done_on or by.on, by.on)
+    deadline = find_correction_deadline(duty.due_on, fulfilment.held_on if fulfilment else by.on, by.on)
     if deadline > duty.due_on:
         postpone_duties(duties=[duty], due_on=deadline, by=by)
     Recipient.objects.filter(duty=duty).update(returned_because=because)
     notify_recipients(Kind.ASSIGNMENT_RETURNED, assignment, [duty], by, because)
-    note(Note("assignments.return", duty, by, details={"because": because}))
+    answer = {"answer": str(fulfilment.source_id)} if fulfilment and fulfilment.source_id else {}
+    note(Note("assignments.return", duty, by, details={"because": because, **answer}))
 
 
 def _reopen(duty: Duty, assignment: Assignment, by: Actor) -> None:

@@ -4,6 +4,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.circulars import Audience
@@ -18,13 +19,18 @@ from taizhang.domain.reports.actions.reports import (
 )
 from taizhang.domain.reports.handovers import NEXT_PERMISSIONS, end_handover, find_next_people, hand_over
 from taizhang.domain.reports.models import Report
+from taizhang.domain.reports.resubmissions import find_resubmission, keep_reply
 from taizhang.domain.reports.states import ReportState
+from taizhang.domain.reviews.resubmissions import require_change_or_reply
 from taizhang.kernel.errors import N_, Refused, Word
 
 
 @action
-def pass_report(*, report: Report, person_id: UUID, by: Actor) -> Report:
-    """Ask a named person to check, sign or issue a report. Others with the permission still may do so."""
+def pass_report(*, report: Report, person_id: UUID, because: str = "", by: Actor) -> Report:
+    """Ask a named person to check, sign or issue a report. Others with the permission still may do so.
+
+    `because` is the reply to a return. A draft that was sent back needs it if nothing has changed since.
+    """
     report = lock_report(report)
     if report.state not in NEXT_PERMISSIONS:
         raise Refused(
@@ -42,6 +48,10 @@ def pass_report(*, report: Report, person_id: UUID, by: Actor) -> Report:
     if report.state == ReportState.DRAFT:
         require_written(report)
     if report.passed_to_id != person_id:
+        if report.state == ReportState.DRAFT and (resubmission := find_resubmission(report)):
+            reply = GENERAL_REASON.clean(because) or resubmission.reply
+            require_change_or_reply(is_changed=bool(resubmission.changes), reply=reply)
+            keep_reply(report, reply)
         hand_over(report, Person.objects.get(pk=person_id), by)
         _save(report, "reports.pass", report.passed_to_name, by)
     return report
@@ -90,5 +100,5 @@ def release_report(*, report: Report, audience: Audience, signature: Signature |
 
 
 def _save(report: Report, verb: str, name: str, by: Actor) -> None:
-    report.save(update_fields=["passed_to_id", "passed_to_name"])
+    report.save(update_fields=["passed_to_id", "passed_to_name", "wording"])
     note(Note(verb, report, by, label=report.title, details={"name": name}))

@@ -65,6 +65,7 @@ from taizhang.domain.reports.numbering import find_numbers, lock_document_number
 from taizhang.domain.reports.points.demands import assign_demands
 from taizhang.domain.reports.points.drafting import draft_points
 from taizhang.domain.reports.points.edits import PointEdits, apply_edits
+from taizhang.domain.reports.resubmissions import RETURNED, drop_returned_text, keep_returned_text
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.typesetting.document import (
     Document,
@@ -207,7 +208,7 @@ def recount_report(*, report: Report, because: str, by: Actor) -> Report:
     """Recalculate a report's numbers. A checked report becomes a draft again, because nobody has checked them."""
     report = lock_report(report)
     if report.state == ReportState.CHECKED:
-        report = return_report(report=report, because=because, by=by)
+        report = return_report(report=report, because=because, asks_for_changes=False, by=by)
     return refresh_numbers(report=report, by=by)
 
 
@@ -262,7 +263,8 @@ def fill_report(report: Report, wording: Wording, by: Actor, *, same_hand: bool 
     wording = replace(wording, blocks=filled.written, points=tuple(points))
     report.title = document.title[:200]
     report.as_of = scope.published_at or by.at
-    report.wording = pack_wording(wording)
+    returned = {key: value for key, value in (report.wording or {}).items() if key == RETURNED}
+    report.wording = pack_wording(wording) | returned
     report.content = pack_document(apply_addressing(document, _find_addressing(report, document, kind, by.on)))
     if not same_hand:
         report.written_by_id = by.person_id
@@ -353,10 +355,15 @@ def require_written(report: Report) -> None:
 
 
 @action
-def return_report(*, report: Report, because: str, by: Actor) -> Report:
-    """Give a report that was checked, or passed on to be checked, back to its author with a reason."""
+def return_report(*, report: Report, because: str, asks_for_changes: bool = True, by: Actor) -> Report:
+    """Give a report that was checked, or passed on to be checked, back to its author with a reason.
+
+    Without `asks_for_changes`, its check is merely undone, and the author may pass it on again as it is.
+    """
     report = lock_report(report)
     because = require_reason(because)
+    if asks_for_changes:
+        keep_returned_text(report)
     notify_author_of_return(report, because, by)
     return _move(report, ReportMove.RETURN, by, because)
 
@@ -405,6 +412,7 @@ def freeze_report(report: Report, document: Document, by: Actor) -> Report:
         document = replace(document, imprint=replace(document.imprint, issued_on=document.signed_on))
     report.content = pack_document(document)
     report.code = fingerprint(report.content, list(report.citations.all()), report.as_of)
+    drop_returned_text(report)
     signed = _move(report, ReportMove.SIGN, by)
     save_files(signed)
     return signed

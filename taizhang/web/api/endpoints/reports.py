@@ -431,6 +431,7 @@ class HandoverSent(Sent):
     """The person who is to check, sign or issue a report next."""
 
     person: UUID = Field(description="The ID of a person who may check, sign or issue the report, whichever is next")
+    because: str = Field(default="", description="The reply to a return; needed if the draft has not changed since")
 
 
 class SignatureSent(Sent):
@@ -448,7 +449,7 @@ class RenumberingSent(Sent):
 @post("reports/{uuid:key}/handover", "report_handover", WRITE, Report, matched=True)
 def handover(request: PageRequest, key: UUID, body: HandoverSent) -> Report | Created:
     """Pass a report to the person who is to act on it next, on whose home page it then appears."""
-    act = partial(handovers.pass_report, person_id=body.person)
+    act = partial(handovers.pass_report, person_id=body.person, because=body.because)
     return change_report(request, find_own_report(request, key), body, act)
 
 

@@ -10,6 +10,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.actions.answers import may_withdraw_answer
+from taizhang.domain.assignments.resubmissions import find_resubmission
 from taizhang.domain.duties.givers import is_giver
 from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -87,6 +88,8 @@ def render_duty(request: PageRequest, found: Duty, form: ClosingForm | None = No
     }
     if hasattr(found, "recipient"):
         context |= _describe_assignment(request, found, valid_rows.fulfilment)
+        is_reviewed = context["closing"] and context["may_answer"] and not context["may_withdraw"]
+        context["resubmission"] = find_resubmission(context["closing"]) if is_reviewed else None
         return render_page(request, "duties/assignment.html", context, status=UNPROCESSABLE if form else 200)
     return render_page(request, "duties/duty.html", context)
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, time
+from functools import partial
 from typing import Any
 
 from django.db.models import DateTimeField, F, QuerySet
@@ -12,6 +13,7 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.reasons import GENERAL_REASON
+from taizhang.domain.inspections.findings.resubmissions import find_resubmission
 from taizhang.domain.inspections.models import Finding, FindingQuerySet, FindingState
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
@@ -139,6 +141,7 @@ def _describe_rechecks(request: PageRequest, findings: Sequence[Any]) -> Iterato
 
 
 def _show_progress(finding: Finding) -> TemplateFragment:
-    # The queryset is lazy, and is read only if the decision is opened.
+    # The queryset and the comparison are lazy, and are read only if the decision is opened.
     entries = finding.rectification.progress.select_related("evidence")
-    return TemplateFragment("inspections/findings/progress.html", {"finding": finding, "entries": entries})
+    context = {"finding": finding, "entries": entries, "find_resubmission": partial(find_resubmission, finding)}
+    return TemplateFragment("inspections/findings/progress.html", context)

@@ -18,6 +18,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.actions.escalation import DEDUCTION_KINDS
 from taizhang.domain.inspections.findings.escalation import find_next_letter, may_deduct, needs_help_first
 from taizhang.domain.inspections.findings.models import OPEN_STATES
+from taizhang.domain.inspections.findings.resubmissions import find_resubmission
 from taizhang.domain.inspections.findings.withdrawal import find_withdrawal_obstacle
 from taizhang.domain.inspections.models import Finding, FindingState, Progress
 from taizhang.domain.points.models import PointEntry
@@ -68,6 +69,7 @@ def _build_office_forms(request: PageRequest, finding: Finding) -> dict[str, Any
     return {
         "usual_day": suggest_due_date(request.today),
         "decision": _find_decision(request, finding),
+        "resubmission": find_resubmission(finding) if finding.state is FindingState.HANDED_IN else None,
         "may_undo": submission is not None and find_review_obstacle(submission, authority) is None,
         "withdrawal_obstacle": find_withdrawal_obstacle(finding, authority),
         "help_first": help_first,

@@ -398,6 +398,7 @@ def build_step_form(card: StepCard, step: StepDefinition, *, is_sent: bool = Fal
         form.fields[first_section.name("on")].help_text = text.format(step=in_words(held_step.label))
     if returned:
         _mention_kept_files(form, first_section, returned)
+        form.offer_reply()
     card.adapt_form(form)
     return form
 

@@ -20,6 +20,7 @@ from uuid import UUID
 from django import forms
 from django.utils.translation import gettext, pgettext, pgettext_lazy
 
+from taizhang.core.reasons import REGISTER_REASON
 from taizhang.domain.registers.actions.steps.steps import NOTE
 from taizhang.domain.registers.actions.steps.submissions import StepInput, StepsRefused
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
@@ -31,6 +32,7 @@ from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.steps.beginnings import list_ordered_steps
 from taizhang.domain.registers.steps.storage_places import Taken, needs_papers, was_place_asked
 from taizhang.domain.registers.values.validation import ValuesRefused, refuse_missing_value
+from taizhang.domain.reviews.resubmissions import UNCHANGED
 from taizhang.kernel.errors import Refused
 from taizhang.web.registers.entries.meetings import MeetingForm
 from taizhang.web.registers.forms import ValuesForm
@@ -41,6 +43,7 @@ MOST_FOLLOWING = 5
 FOLLOWING = "following"  # `FOLLOWING` and `PLACE` are the optional parts of the form that `?with=` can request.
 PLACE = "place"
 PARTS = ("on", "words", "papers")
+REPLY = "reply-to-return"  # The input that only a step which was sent back has.
 WHOLE = "with-values"  # The name of a hidden input. A request without it changes only the values that it contains.
 # Map the code of a refusal to the input of the step's section at which it is shown.
 PART_OF_REFUSAL = {
@@ -49,6 +52,7 @@ PART_OF_REFUSAL = {
     "registers.late": "on",
     "registers.note": "words",
     "registers.papers": "words",
+    UNCHANGED: REPLY,
 }
 
 
@@ -224,7 +228,8 @@ class SectionsForm(ValuesForm):
 
     def _read_step(self, section: StepSection) -> StepInput:
         on, words, files = (self.cleaned_data[section.name(part)] for part in PARTS)
-        step = StepInput(section.step.code, on, words, [file for file in files if file])
+        reply = self.cleaned_data.get(section.name(REPLY), "")
+        step = StepInput(section.step.code, on, words, [file for file in files if file], because=reply)
         return replace(step, on=section.meeting.day or on, meeting=section.meeting.choice) if section.meeting else step
 
     def show_refusal(self, refused: Refused) -> None:
@@ -277,6 +282,15 @@ class StepForm(SectionsForm):
         for code in self.codes:
             self.fields[code].required = False
         self.initial = {**self.initial, **self._proposed}
+
+    def offer_reply(self) -> None:
+        """Add the input for a reply to the return of the form's first step."""
+        self.fields[self.sections[0].name(REPLY)] = forms.CharField(
+            label=gettext("Reply to the return"),
+            help_text=gettext("Needed if you change nothing."),
+            max_length=REGISTER_REASON.max_length,
+            required=False,
+        )
 
     def offer_groups(self, code: str, names: Iterable[str]) -> None:
         """Replace the field `code` with a drop-down list of the Party groups in `names`."""

@@ -39,6 +39,7 @@ from taizhang.web.registers.entries.focus import choose_focus, is_long
 from taizhang.web.registers.entries.forms import NewEntryForm
 from taizhang.web.registers.entries.meetings import MeetingCorrectionForm
 from taizhang.web.registers.entries.papers import build_paper_context
+from taizhang.web.registers.entries.resubmissions import list_resubmissions, list_resubmitted_rows
 from taizhang.web.registers.entries.saving import Saving
 from taizhang.web.registers.entries.step_lines import choose_open_stages, find_undone, list_history, list_stages
 from taizhang.web.registers.forms import LogForm
@@ -104,6 +105,7 @@ def render_entry(
         "alerts": list_shown_alerts(state),
         "corrections": list_corrections(decisions),
         "returns": list_returns(state),
+        "resubmissions": [*list_resubmissions(steps), *list_resubmitted_rows(state, logs)],
         "refusal": find_refusal(state),
         "acknowledgement": offer_acknowledgement(steps),
         "undone": find_undone(state) if steps.may_write else None,

@@ -38,7 +38,8 @@ def report_handover(request: PageRequest, key: UUID) -> HttpResponse:
 
 def pass_to_person(request: PageRequest, report: Report) -> None:
     """Pass a report to the person that the request names, and show a confirmation message."""
-    passed = handovers.pass_report(report=report, person_id=_read_person(request), by=request.by)
+    because = request.POST.get("because", "")
+    passed = handovers.pass_report(report=report, person_id=_read_person(request), because=because, by=request.by)
     _show_passed(request, passed, undo="reports:handover_withdrawal")
 
 
@@ -68,9 +69,11 @@ def report_approval(request: PageRequest, key: UUID) -> HttpResponse:
 def report_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Give a report back to its author."""
     because = request.POST.get("because", "")
-    if not because and ANSWER_NAME not in request.POST:  # The button that undoes a check asks for no reason.
+    is_undo = not because and ANSWER_NAME not in request.POST  # The button that undoes a check asks for no reason.
+    if is_undo:
         because = in_site_language(N_("withdrawn by the person who checked it"))
-    report = actions.return_report(report=find_own_report(request, key), because=because, by=request.by)
+    report = find_own_report(request, key)
+    actions.return_report(report=report, because=because, asks_for_changes=not is_undo, by=request.by)
     show_message(request, gettext("The report has been returned to draft."))
     return see_other(report.get_absolute_url())
 

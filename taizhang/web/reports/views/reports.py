@@ -42,6 +42,7 @@ from taizhang.domain.reports.letterheads import find_letterhead
 from taizhang.domain.reports.models import BYTES, Report
 from taizhang.domain.reports.points.demands import list_demands
 from taizhang.domain.reports.points.edits import LAST_DAY
+from taizhang.domain.reports.resubmissions import find_resubmission
 from taizhang.domain.reports.schedule import list_due_kinds
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.typesetting.document import Document, number_headings, unpack_document
@@ -224,6 +225,7 @@ def _describe_report(
         "number_name": labels.name_number(report),
         "state": labels.STATES[ReportState(report.state)],
         "steps": [_step_context(step) for step in report.steps.all()],
+        "resubmission": find_resubmission(report),
         "issued": _notice_counts(report),
         "version": build_version(report),
         "is_elsewhere": report.passed_to_id not in (None, request.account.person_id),

@@ -94,7 +94,12 @@ function saveAndPass(event, form) {
   event.preventDefault();
   event.stopPropagation();
   form.elements.to.value = event.submitter.value || event.target.elements.to.value;
+  // A reply to a return goes along, but is no part of the draft that the browser keeps.
+  const reply = Object.assign(document.createElement("input"), { type: "hidden", name: "because" });
+  reply.value = event.target.elements.because?.value ?? "";
+  form.append(reply);
   form.querySelector("[data-save] button").click();
+  reply.remove();
   form.elements.to.value = "";
 }
 

@@ -195,7 +195,7 @@ def draft_report(district):
     by = district.office().by
     period = Period.containing(district.today, PeriodKind.MONTH).previous
     report = reports.draft_report(kind="monthly-report", office=load_organization(TOP), period=period, by=by)
-    handovers.pass_report(report=report, person_id=district.office(colleague=1).by.person_id, by=by)
+    handovers.pass_report(report=report, person_id=district.office(colleague=1).by.person_id, because=BECAUSE, by=by)
 
 
 @event(0)
@@ -252,7 +252,7 @@ def return_step(district):
     by = district.office(entry.organization.code).by
     order = ["", "signed", "planned", "land", "started"]
     for code in order[order.index(entry.step) + 1 :]:
-        taken = steps.take_step(entry=entry, step=code, on=district.today, words="见档案", by=by)
+        taken = steps.take_step(entry=entry, step=code, on=district.today, words="见档案", because=BECAUSE, by=by)
     steps.return_step(step=taken, because=BECAUSE, by=district.office().by)
     return Affected(f"/registers/entries/{entry.pk}/", entry.organization.code, BECAUSE)
 

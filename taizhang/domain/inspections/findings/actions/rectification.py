@@ -19,6 +19,7 @@ from taizhang.domain.inspections.findings.responsible_office import (
     reload_finding,
     withdraw_requests,
 )
+from taizhang.domain.inspections.findings.resubmissions import find_resubmission
 from taizhang.domain.inspections.models import Finding, FindingState, Progress
 from taizhang.domain.inspections.texts import MAX_HELPER_LENGTH, MAX_TEXT_LENGTH
 from taizhang.domain.notices.kinds import Kind
@@ -26,6 +27,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.evidence import Upload, hash_upload, store_evidence
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.reviews.actions.submit import submit
+from taizhang.domain.reviews.resubmissions import require_change_or_reply
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import Move
 
@@ -87,7 +89,8 @@ def report_progress(*, finding: Finding, words: str, upload: ProgressFile = None
 def submit_rectification(*, finding: Finding, words: str = "", upload: ProgressFile = None, by: Actor) -> Finding:
     """Submit a finding's rectification to the office for acceptance. Submitting twice is harmless.
 
-    `words` and `upload` are stored as the last progress report.
+    `words` and `upload` are stored as the last progress report. After a return, they are needed unless something else
+    has changed.
     """
     finding = lock_finding(finding, *OPEN_STATES, FindingState.HANDED_IN)
     if finding.state is FindingState.HANDED_IN:
@@ -101,6 +104,8 @@ def submit_rectification(*, finding: Finding, words: str = "", upload: ProgressF
             N_("Enter this first. One sentence is enough."),
             code="findings.unplanned",
         )
+    if upload is None and (resubmission := find_resubmission(finding)):
+        require_change_or_reply(is_changed=bool(resubmission.changes), reply=words)
     if words.strip() or upload is not None or not rectification.progress.exists():
         _create_progress(finding, words, upload, by)
     rectification.submission = submit(

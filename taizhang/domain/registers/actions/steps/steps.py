@@ -48,6 +48,7 @@ from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
 from taizhang.domain.registers.steps.eligibility import require_eligible
 from taizhang.domain.registers.steps.meetings.choices import Occasion
 from taizhang.domain.registers.steps.offices import find_steps_beyond
+from taizhang.domain.registers.steps.resubmissions import compare_attempts
 from taizhang.domain.registers.steps.returns import list_preparations, list_returnable
 from taizhang.domain.registers.steps.rules import (
     find_day_doubts,
@@ -61,6 +62,7 @@ from taizhang.domain.registers.steps.rules import (
     require_values,
 )
 from taizhang.domain.registers.turns.notifications import is_news, notify_confirmed, notify_recorded, notify_returned
+from taizhang.domain.reviews.resubmissions import require_change_or_reply
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import Move
 
@@ -69,12 +71,19 @@ NOTE = Prose(N_("Remarks"), 1000)
 
 @action
 def take_step(
-    *, entry: Entry, step: str, on: date | Occasion, words: str = "", files: Sequence[Upload] = (), by: Actor
+    *,
+    entry: Entry,
+    step: str,
+    on: date | Occasion,
+    words: str = "",
+    files: Sequence[Upload] = (),
+    because: str = "",
+    by: Actor,
 ) -> StepTaken:
     """Take the step with the code `step` on an entry, with optional remarks (`words`) and files.
 
     `on` is the step's day, or an `Occasion` that also names a meeting. A step that needs review waits for a higher
-    office to confirm it.
+    office to confirm it. `because` is the reply to a return, which is needed if nothing has changed since.
     """
     NOTE.check(words.strip(), "registers.note")
     state = load_state(lock_entry(entry), by)
@@ -98,9 +107,12 @@ def take_step(
     if definition.owner and definition.review:
         refuse_false_meetings(state, *state.steps)
         report_doubts(find_meeting_doubts(state, *state.steps))
-    taken = _add_step(state, definition, day, words, by, meeting)
+    reply = REGISTER_REASON.clean(because) if returned else ""
+    taken = _add_step(state, definition, day, words, by, meeting, reply=reply)
     keep_paper = partial(store_evidence, organization=locked.organization, draft_id=None, label=str(locked), by=by)
     taken.files.set([keep_paper(upload=file) for file in files] or earlier_papers)
+    if returned:
+        require_change_or_reply(is_changed=bool(compare_attempts(state, returned, taken)), reply=reply)
     if not taken.confirmed:
         hand_over_state(state.with_step(taken))
         submit_for_confirmation(state, taken, Reviewers([state], by.on).find(state, definition), by)
@@ -112,7 +124,14 @@ def take_step(
 
 
 def _add_step(
-    state: EntryState, step: StepDefinition, on: date, words: str, by: Actor, meeting: StepMeeting | None = None
+    state: EntryState,
+    step: StepDefinition,
+    on: date,
+    words: str,
+    by: Actor,
+    meeting: StepMeeting | None = None,
+    *,
+    reply: str = "",
 ) -> StepTaken:
     """Create and audit a `StepTaken` row. It is confirmed at once unless it must wait for a review.
 
@@ -134,7 +153,8 @@ def _add_step(
         by_person_id=by.person_id,
         by_name=by.name,
     )
-    note(Note("registers.step", entry, by, details={"step": step.code, "on": on.isoformat()}))
+    details = {"step": step.code, "on": on.isoformat()} | ({"because": reply} if reply else {})
+    note(Note("registers.step", entry, by, details=details))
     report_step(entry, taken, StepState.TAKEN if taken.confirmed else StepState.WAITING, by)
     return taken
 

@@ -31,7 +31,7 @@ from taizhang.domain.registers.steps.rules import require_possible, require_valu
 from taizhang.domain.registers.values.memberships import assign_step_days
 from taizhang.domain.registers.values.refusals import SeveralRefused
 from taizhang.domain.registers.values.validation import InputContext, ParsedCell, ValuesRefused, read_values
-from taizhang.domain.registers.values.written_texts import restore_cells, select_cell
+from taizhang.domain.registers.values.written_texts import is_same, restore_cells, select_cell
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -45,6 +45,7 @@ class StepInput:
     files: Sequence[Upload] = ()
     meeting: MeetingChoice | None = None
     row: Mapping[str, Any] | None = None  # The values of a row to add to the step's log, dated the same day.
+    because: str = ""  # The reply to a return of the step.
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +110,9 @@ def _save_values(entry: Entry, steps: Sequence[StepInput], values: Mapping[str, 
         code: field for code, field in definition.typed_fields.items() if code in values and code in allowed_codes
     }
     parsed = read_values(fields, values, place)
-    change_entries(changes={entry.pk: restore_cells(parsed, fields)}, by=by)
+    # A step's form repeats stored values, which does not take back a waiting correction of them.
+    changed = [code for code in fields if not is_same(entry.values, parsed, code)]
+    change_entries(changes={entry.pk: restore_cells(parsed, changed)}, by=by)
 
 
 def _read_entry(definition: RegisterDefinition, entry: EntryInput, days: Mapping[str, date], by: Actor) -> EntryInput:
@@ -135,6 +138,7 @@ def _take(entry: Entry, given: StepInput, by: Actor) -> StepTaken:
             on=on,
             words=given.words,
             files=given.files,
+            because=given.because,
             by=by,
         )
 
