@@ -112,7 +112,7 @@ def test_an_answer_that_is_sent_back_is_owed_by_the_extended_day(town):
     assert (duty.due_on, duty.recipient.returned_because) == (LATER, "还有两户未走访")
     assert list_notices(town.secretary) == ["assignment-returned"]
     assert list_notices(town.street_officer) == []
-    answer_assignment(duty=duty, by=SEED)
+    answer_assignment(duty=duty, words="两户已补访", by=SEED)
     assert duty_of(given, town.first).recipient.returned_because == ""
 
 

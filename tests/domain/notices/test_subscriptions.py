@@ -30,7 +30,7 @@ def test_a_program_is_told_of_each_step_and_of_no_value(hook):
     for step in ("signed", "planned", "land", "started"):
         last = step_taken(made, step)
     return_step(step=last, because="没有许可证", by=SEED)
-    confirm_step(step=take_step(entry=made, step="started", on=DAY, by=SEED), by=SEED)
+    confirm_step(step=take_step(entry=made, step="started", on=DAY, because="已补办", by=SEED), by=SEED)
     night = datetime(2018, 5, 31, 15, tzinfo=UTC) + timedelta(hours=1)  # programs do not sleep
     assert deliver(now=night) == DeliveryRun(sent=7)
     told = [json.loads(body) for _headers, body in hook.posts]

@@ -45,7 +45,8 @@ def issue(cast, member, account, **values) -> Entry:
 
 
 def submit_receipt(cast, letter):
-    return take_step(entry=letter, step="received", on=LATER, words="回执存支部", by=acting(cast.secretary))
+    by = acting(cast.secretary)
+    return take_step(entry=letter, step="received", on=LATER, words="回执存支部", because="已盖章", by=by)
 
 
 def leave(cast, member):

@@ -85,10 +85,11 @@ def correction(of: Entry | None = None) -> Correction:
 
 
 def step_taken(of: Entry | None = None, step: str = "signed", on: date | None = None) -> StepTaken:
-    """A step on a day."""
+    """A step on a day, with a reply in case it was sent back."""
     found = of or entry()
     needs_papers = any(each.needs_papers for code, each in found.register.definition.steps.items() if code == step)
-    return take_step(entry=found, step=step, on=on or SEED.on, words="见档案" if needs_papers else "", by=SEED)
+    words = "见档案" if needs_papers else ""
+    return take_step(entry=found, step=step, on=on or SEED.on, words=words, because="已核实", by=SEED)
 
 
 def entry_move() -> EntryMove:

@@ -65,7 +65,7 @@ def test_both_sides_open_a_returned_answer_which_can_be_corrected_in_time(town, 
     others = html.fromstring(client.get("/inbox/?view=others").text)
     [owed] = others.xpath(f"//li[span/a[contains(@href, '{given.pk}')]]")
     assert "6月15日前" in owed.text_content()
-    answer_assignment(duty=duty, by=SEED.later(JUNE_8.replace(day=15)))
+    answer_assignment(duty=duty, words="两户已补访", by=SEED.later(JUNE_8.replace(day=15)))
     assert read_timeliness(duty) == "on_time"
 
 

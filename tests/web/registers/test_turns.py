@@ -170,7 +170,7 @@ def test_a_returned_step_is_listed_once_with_its_reason_until_it_is_corrected(to
     assert "已退回：仍不出水" in line and not read_tasks(town.street_officer)
     Notice.objects.all().delete()
     assert list(read_tasks(town.secretary)) == [line]
-    take_step(entry=well, step="repaired", on=DAY, by=acting(town.secretary, hour=11))
+    take_step(entry=well, step="repaired", on=DAY, because="现已出水", by=acting(town.secretary, hour=11))
     assert (len(read_tasks(town.secretary)), len(read_tasks(town.street_officer))) == (0, 1)
 
 

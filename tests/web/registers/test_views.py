@@ -46,7 +46,7 @@ def test_a_step_is_confirmed_by_the_office_above_and_by_nobody_else(town, street
     street.post(at("confirmation", waiting.pk))
     assert made.steps_taken.waiting().get() == waiting
     officer.post(at("return", waiting.pk), {"because": "缺施工许可证"})
-    street.post(at("steps", made.pk), {"step": "started", "on": "2018-05-31"})
+    street.post(at("steps", made.pk), {"step": "started", "on": "2018-05-31", "reply-to-return": "已补办"})
     waiting = made.steps_taken.waiting().get()
     page = said(officer.get("/inbox/"))
     assert at("confirmation", waiting.pk) in page and "缺施工许可证" in page

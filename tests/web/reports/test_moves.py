@@ -73,7 +73,7 @@ def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_l
     assert (draft.passed_to_id, list_notices(town.street_officer)) == (None, ["report-returned"])
     offered = re.findall(r">送(\w+)核稿<", read(town.street_officer, f"/reports/{draft.pk}/"))
     assert offered == [colleague.name, town.district_officer.person.name]
-    move(town.street_officer, draft, "handover", to=colleague.pk)
+    move(town.street_officer, draft, "handover", to=colleague.pk, because="本月没有问题")
     assert list_notices(town.street_officer) == []
 
     move(town.street_officer, draft, "handover", to=colleague.pk)
@@ -93,7 +93,7 @@ def test_the_only_clerk_is_offered_the_secretary_who_returns_or_signs_the_draft(
     move(secretary, draft, "draft-return", because="请补上存在问题")
     move(secretary, draft, "signature")
     assert draft.state == ReportState.DRAFT
-    move(town.street_officer, draft, "handover", to=secretary.person_id)
+    move(town.street_officer, draft, "handover", to=secretary.person_id, because="本月没有问题")
     move(secretary, draft, "signature")
     assert (draft.state, draft.passed_to_id) == (ReportState.SIGNED, town.street_officer.person_id)
 

@@ -4,5 +4,7 @@ A step makes values final if it involves a vote or a printed document, or finish
 is derived from the register's definition, and from an entry's corrections and log rows. Begin with `load_decisions` in
 `history.py`, which returns `Decisions`. `scope.py` determines which values each step makes final.
 
-Other packages import from `history.py`, `scope.py`, `sentences.py` and `votes.py`.
+`votes.py` holds what a meeting has voted on, and `resubmissions.py` finds the changes since a step was sent back.
+
+Other packages import from all modules.
 """

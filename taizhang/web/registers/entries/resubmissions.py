@@ -8,10 +8,10 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.decisions.changes import Values
+from taizhang.domain.registers.decisions.resubmissions import compare_attempts, find_reply
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.models import LogRow, StepTaken
-from taizhang.domain.registers.steps.resubmissions import compare_attempts, find_reply
 from taizhang.domain.registers.steps.returns import find_last_row_return, find_last_step_return
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.written_texts import is_same

@@ -32,6 +32,7 @@ from taizhang.domain.registers.actions.steps.days import find_day_lock
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_possible_steps, find_returned
+from taizhang.domain.registers.decisions.resubmissions import asks_for_changes
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.dependants import list_dependants
 from taizhang.domain.registers.entries.keepers import list_moves
@@ -398,7 +399,8 @@ def build_step_form(card: StepCard, step: StepDefinition, *, is_sent: bool = Fal
         form.fields[first_section.name("on")].help_text = text.format(step=in_words(held_step.label))
     if returned:
         _mention_kept_files(form, first_section, returned)
-        form.offer_reply()
+        if asks_for_changes(state, returned):
+            form.offer_reply()
     card.adapt_form(form)
     return form
 

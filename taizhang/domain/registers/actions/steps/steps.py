@@ -36,6 +36,7 @@ from taizhang.domain.registers.actions.steps.proposal_reviews import (
 from taizhang.domain.registers.actions.steps.rounds import finish_round
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_returned
+from taizhang.domain.registers.decisions.resubmissions import asks_for_changes, compare_attempts
 from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
 from taizhang.domain.registers.entries.dependants import ask_before_undoing, withdraw_dependants
 from taizhang.domain.registers.entries.rights import Rights
@@ -47,8 +48,7 @@ from taizhang.domain.registers.steps.answered_doubts import repeats_returned_ste
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
 from taizhang.domain.registers.steps.eligibility import require_eligible
 from taizhang.domain.registers.steps.meetings.choices import Occasion
-from taizhang.domain.registers.steps.offices import find_steps_beyond
-from taizhang.domain.registers.steps.resubmissions import compare_attempts
+from taizhang.domain.registers.steps.offices import find_steps_beyond, is_recorded_by_owner
 from taizhang.domain.registers.steps.returns import list_preparations, list_returnable
 from taizhang.domain.registers.steps.rules import (
     find_day_doubts,
@@ -111,7 +111,11 @@ def take_step(
     taken = _add_step(state, definition, day, words, by, meeting, reply=reply)
     keep_paper = partial(store_evidence, organization=locked.organization, draft_id=None, label=str(locked), by=by)
     taken.files.set([keep_paper(upload=file) for file in files] or earlier_papers)
-    if returned:
+    # An office that records its own step, which had been entered on its behalf, owes itself no reply.
+    is_taken_over = (
+        returned and is_recorded_by_owner(definition, taken) and not is_recorded_by_owner(definition, returned)
+    )
+    if returned and asks_for_changes(state, returned) and not is_taken_over:
         require_change_or_reply(is_changed=bool(compare_attempts(state, returned, taken)), reply=reply)
     if not taken.confirmed:
         hand_over_state(state.with_step(taken))

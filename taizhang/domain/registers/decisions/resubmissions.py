@@ -25,6 +25,14 @@ class StepChanges:
         return any((self.parts, self.fields, self.rows, self.steps))
 
 
+def asks_for_changes(state: EntryState, returned: StepTaken) -> bool:
+    """Check whether the step `returned` must change, or get a reply, before it is submitted again.
+
+    It need not if its office had approved it, and has merely revoked that decision.
+    """
+    return not (returned.confirmed and state.definition.steps[returned.step].review)
+
+
 def compare_attempts(state: EntryState, returned: StepTaken, taken: StepTaken) -> StepChanges:
     """Compare the step or proposal `taken` with its earlier attempt `returned`."""
     old_parts = _read_parts(returned)
