@@ -224,7 +224,7 @@ def _keep_reason(earlier: Correction | None, difference: CorrectionDifference, b
     """
     if earlier is None or earlier.state != CorrectionState.WAITING or earlier.because in because:
         return because
-    asked = earlier.difference["after"]
+    asked = (earlier.difference or {}).get("after", {})
     repeated = [name in asked and asked[name] == value for name, value in dump(difference)["after"].items()]
     if any(repeated) and not all(repeated):
         return GENERAL_REASON.clean(join_reasons(earlier.because, because))

@@ -88,8 +88,9 @@ def render_duty(request: PageRequest, found: Duty, form: ClosingForm | None = No
     }
     if hasattr(found, "recipient"):
         context |= _describe_assignment(request, found, valid_rows.fulfilment)
-        is_reviewed = context["closing"] and context["may_answer"] and not context["may_withdraw"]
-        context["resubmission"] = find_resubmission(context["closing"]) if is_reviewed else None
+        closing = context["closing"]
+        is_reviewer = context["may_answer"] and not context["may_withdraw"]
+        context["resubmission"] = find_resubmission(closing) if is_reviewer and isinstance(closing, Closing) else None
         return render_page(request, "duties/assignment.html", context, status=UNPROCESSABLE if form else 200)
     return render_page(request, "duties/duty.html", context)
 
