@@ -139,6 +139,16 @@ def test_a_request_is_decided_by_a_second_person_and_only_as_it_was_read(signed_
     assert not Correction.objects.open().exists()
 
 
+def test_a_request_that_adds_to_the_waiting_one_keeps_its_reason(cast, record):
+    def request(because, **changes):
+        entry = replace(RecordEntry.of(record), **changes)
+        return request_correction(entry=entry, because=because, by=actor(cast.secretary)).because
+
+    request("地点有误", place="一楼")
+    assert request("名称有误", place="一楼", title="五月例会") == "地点有误；名称有误"
+    assert request("名称写错", title="五月例会") == "名称写错"
+
+
 def test_a_request_goes_to_the_higher_office_that_approved_the_record(signed_in, cast):
     record = gathering(cast)
     district = signed_in("district_officer")

@@ -178,7 +178,9 @@ def test_a_returned_count_is_questioned_again_only_if_it_has_changed(village):
     for expected, codes in ((40, ["registers.meeting.voters"]), (40, []), (41, ["registers.meeting.voters"])):
         count = MeetingCount(expected=expected, present=40, yes=40)
         with collect_doubts() as doubts:
-            taken = take_step(entry=village.matter, step="reviewed", on=Occasion(DAY, count), by=village.secretary)
+            taken = take_step(
+                entry=village.matter, step="reviewed", on=Occasion(DAY, count), because="已补", by=village.secretary
+            )
         assert [doubt.code for doubt in doubts] == codes
         return_step(step=taken, because="请补会议记录", by=village.officer)
 

@@ -120,6 +120,7 @@ class DatedStep(Schema):
     on: Day
     note: Annotated[str, Field(max_length=NOTE.max_length)] = ""
     meeting: MeetingSent | None = None
+    because: str = Field(default="", description="The reply to a return; needed if nothing has changed since")
 
 
 class EntryStart(Schema):
@@ -360,7 +361,10 @@ def new_step(request: PageRequest, key: UUID, body: StepSent) -> RegisterEntryLi
 
 
 def _read_steps(request: PageRequest, steps: Iterable[DatedStep]) -> list[StepInput]:
-    return [StepInput(step.step, step.on, step.note, meeting=read_meeting(request, step.meeting)) for step in steps]
+    return [
+        StepInput(step.step, step.on, step.note, meeting=read_meeting(request, step.meeting), because=step.because)
+        for step in steps
+    ]
 
 
 @post(f"{STEP}/confirmation", "register_step_confirmation", REVIEW, RegisterEntryLine)

@@ -216,7 +216,9 @@ def _awaits_approval(case: Case) -> bool:
 
 def _take(user: User, case: Case, codes: Iterable[str], day: date) -> None:
     """Take those of some steps that a case lacks, with one request."""
-    if steps := [{"step": code, "on": day, "note": KEPT} for code in codes if code not in case.steps]:
+    if steps := [
+        {"step": code, "on": day, "note": KEPT, "because": BECAUSE} for code in codes if code not in case.steps
+    ]:
         user.send(f"{case.path}/steps", **steps[0], following=steps[1:])
 
 

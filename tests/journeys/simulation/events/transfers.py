@@ -67,7 +67,9 @@ def refuse_letter(district):
 def enter_receipt(district):
     letter, member = _choose_letter(district, lambda letter: "branch" not in letter.values and not letter.waiting)
     values = {"received_on": district.choose_day(after=letter.steps["letter"] - ONE_DAY)}
-    district.secretary(member.branch).send(f"{letter.path}/steps", step="received", on=district.today, values=values)
+    district.secretary(member.branch).send(
+        f"{letter.path}/steps", step="received", on=district.today, values=values, because=BECAUSE
+    )
 
 
 @event(2, then="correct_ending undo_ending")
