@@ -520,7 +520,9 @@ internal:
   - archives.finish_archive
   - assessments.add_missing_seals
   - assessments.continue_scheme
+  - assessments.lift_vetoes
   - assessments.publish_scheme
+  - assessments.update_outdated_mark
   - assessments.withdraw_future_previews
   - assignments.give_demand
   - assignments.merge_demands
@@ -545,6 +547,7 @@ internal:
   - core.clear_expired
   - dues.pass_on_reliefs
   - dues.restate_dues
+  - dues.update_records
   - duties.await_review
   - duties.continue_pack
   - duties.correct_term_duties
@@ -633,7 +636,7 @@ internal:
   - records.correct_listed
   - records.correct_record
   - records.count_claims
-  - records.end_inapplicable_covered
+  - records.delete_uncovered_duties
   - records.exclude_records
   - records.follow_facts
   - records.issue_covered
@@ -643,6 +646,7 @@ internal:
   - records.mark_unshown_records
   - records.reapply_corrections
   - records.redo_future_fulfilments
+  - records.reopen_corrections
   - records.restore_records
   - records.revert_corrections
   - records.revoke_approvals
@@ -652,6 +656,7 @@ internal:
   - records.update_record_points
   - records.withdraw_covered
   - records.withdraw_imported
+  - records.withdraw_or_request
   - records.withdraw_unlisted
   - registers.add_entries
   - registers.add_postponed_turns

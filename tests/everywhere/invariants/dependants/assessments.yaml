@@ -5,4 +5,4 @@
 - references: [assessments.SchemeDraft.base]
   reason: A draft holds its own content, and counts for nothing until it is published.
 - references: [assessments.Assessment.scheme]
-  open: may_withdraw looks for assessments only if the version was published for past periods.
+  reason: may_withdraw looks for the assessments of past periods, and a running first period cannot be closed yet.

@@ -1,4 +1,4 @@
 - references: [dues.Assessment.collection, dues.Payment.collection]
   reason: withdraw_collection withdraws them with their collection.
 - references: [dues.Collection.activity]
-  open: The month's record does not follow its payments.
+  declared: [dues.record, dues.record-approved]

@@ -3,7 +3,6 @@
 - references: [inspections.Conclusion.visit]
   reason: A concluded visit cannot be cancelled.
 - references:
-    - inspections.Finding.visit
     - inspections.Observation.visit
     - inspections.Picture.visit
     - inspections.Recount.visit
@@ -25,3 +24,5 @@
   reason: These are the content of the version, and only a draft can be dropped.
 - references: [inspections.TourStop.tour]
   reason: A tour with a recorded stop cannot be cancelled.
+- references: [inspections.Finding.visit]
+  declared: [inspections.visit-has-findings]
