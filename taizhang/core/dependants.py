@@ -30,7 +30,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.app_hooks import RECEIVERS, Registry
 from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.core.tracking import Changes
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import Refused, name_with_address
 
 MOST_NAMED = 10  # A message names this many rows, and an ellipsis stands for the others.
 
@@ -115,10 +115,10 @@ class Dependant:
     finds_only_faults: bool = True
 
     def name_rows(self, rows: Sequence[Any]) -> list[str]:
-        """Name `rows` for a message. A page turns an address in brackets into a link, and a program can read it."""
+        """Name `rows` for a message, each with its address if it has one."""
         names = []
         for row in rows[:MOST_NAMED]:
-            names.append(f"{self.label(row)} ({self.address(row)})" if self.address else self.label(row))
+            names.append(name_with_address(self.label(row), self.address(row)) if self.address else self.label(row))
         return [*names, "…"] if len(rows) > MOST_NAMED else names
 
 

@@ -9,10 +9,18 @@ from collections.abc import Callable, Mapping
 from datetime import date, datetime
 from typing import Protocol, runtime_checkable
 
+# This invisible character tells an address that we name from one that a user has typed, because no input can hold it.
+ADDRESS_MARK = "\u2060"
+
 
 def N_(text: str) -> str:
     """Mark a text for translation and return it unchanged."""
     return text
+
+
+def name_with_address(name: str, address: str) -> str:
+    """Name something in a message. A page turns its address into a link, and a program can read it."""
+    return f"{name} {ADDRESS_MARK}({address})"
 
 
 class Word(str):
@@ -47,7 +55,7 @@ class Refused(Exception):
         return _joined(parts)
 
     def __str__(self) -> str:
-        return self.sentence()
+        return self.sentence().replace(ADDRESS_MARK, "")
 
 
 class _Values(dict[str, object]):

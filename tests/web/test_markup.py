@@ -7,8 +7,10 @@ from django.template import engines
 from django.urls import reverse
 from django.utils import translation
 
+from taizhang.kernel.errors import name_with_address
+from taizhang.kernel.text.characters import strip_zero_width
 from taizhang.web.ui.lists.tables import Column
-from taizhang.web.ui.markup import url
+from taizhang.web.ui.markup import link_addresses, url
 
 KIT = '{% from "kit/icon.html" import icon %}{% from "kit/table.html" import cell %}'
 TYPED = '<b a="1">%s'
@@ -62,3 +64,9 @@ def test_an_address_with_an_identifier_is_that_of_django():
     keys = [uuid4(), uuid4()]
     for name in ("person", "person_call", "records:record"):
         assert [url(name, key) for key in keys] == [reverse(name, args=[key]) for key in keys]
+
+
+def test_a_refusal_links_the_address_that_it_names_and_not_one_that_was_typed():
+    typed = strip_zero_width(name_with_address("<b>党课</b>", "/typed/"))  # As every form's input is cleaned.
+    rendered = link_addresses(name_with_address(typed, "/records/1/"))
+    assert rendered.startswith('&lt;b&gt;党课&lt;/b&gt; (/typed/) (<a href="/records/1/">')

@@ -9,7 +9,7 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.core.unseen import UNSEEN
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import ADDRESS_MARK, N_, Refused
 from taizhang.web.ui.errors import (
     FAILURE_SENTENCES,
     OUTAGE_SENTENCES,
@@ -191,7 +191,10 @@ def failure_problem(failure: BaseException) -> HttpResponse:
 
 def _translate_part(text: str, refusal: Refused) -> str:
     """Translate `text`, which is the rule or the remedy of `refusal`, and fill in its placeholders."""
-    return _make_encodable(Refused(text, **refusal.values).sentence(gettext)) if text else ""  # type: ignore[arg-type]
+    if not text:
+        return ""
+    sentence = Refused(text, **refusal.values).sentence(gettext)  # type: ignore[arg-type]
+    return _make_encodable(sentence.replace(ADDRESS_MARK, ""))
 
 
 def _make_encodable(text: str) -> str:

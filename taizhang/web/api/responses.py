@@ -18,7 +18,7 @@ from pydantic import BaseModel, Field
 
 from taizhang.core.doubts import Doubt
 from taizhang.domain.duties.late_changes import LateChange
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import ADDRESS_MARK, N_, Refused
 from taizhang.web.api.problems import api_error, stale_error
 from taizhang.web.ui.lists.paging import slice_rows
 from taizhang.web.ui.locked_periods import get_lock_note
@@ -156,7 +156,7 @@ def _build_waiting_warning() -> Doubt:
 def _describe_doubts(doubts: Sequence[Doubt]) -> dict[str, list[str]]:
     """Return the response fields for the warnings about a change, including any locked periods affected."""
     periods = (str(period) for doubt in doubts if isinstance(doubt, LateChange) for period in doubt.periods)
-    codes = {doubt.sentence(gettext): doubt.code for doubt in doubts if doubt.is_about_values}
+    codes = {doubt.sentence(gettext).replace(ADDRESS_MARK, ""): doubt.code for doubt in doubts if doubt.is_about_values}
     fields = {
         "locked_periods": list(dict.fromkeys(periods)),
         "warnings": list(codes),

@@ -17,6 +17,7 @@ from django.utils.translation import get_language, gettext, pgettext
 from markupsafe import Markup, escape
 
 from taizhang.core.language import join_unit
+from taizhang.kernel.errors import ADDRESS_MARK
 from taizhang.web.ui.formats import NOTHING, Scale, format_amount, format_number, is_unbreakable, translate_label
 
 SPRITE = "vendor/icons.svg"
@@ -24,8 +25,8 @@ SILENT_ICON = Markup('<svg class="tz-icon" aria-hidden="true"><use href="{}#{}">
 LABELLED_ICON = Markup('<svg class="tz-icon" role="img" aria-label="{}"><use href="{}#{}"></use></svg>')
 ROUNDED = Markup('<data value="{}" title="{}">{}</data>')
 ANY_KEY = str(UUID(int=0))  # A placeholder for the UUID in a cached URL.
-# An address of this site in brackets, as `Dependant.name_rows` writes it. It cannot begin with two slashes.
-BRACKETED_ADDRESS = re.compile(r" \((/[a-z][\w/.?=-]*)\)", re.ASCII)
+# An address of this site in brackets, as `name_with_address` writes it. It cannot begin with two slashes.
+BRACKETED_ADDRESS = re.compile(rf" {ADDRESS_MARK}\((/[a-z][\w/.?=-]*)\)", re.ASCII)
 LINK = Markup(' (<a href="{}">{}</a>)')
 CACHED_TEXTS = 8192
 CACHED_FRAGMENTS = 2048

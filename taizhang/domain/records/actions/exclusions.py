@@ -36,7 +36,7 @@ from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.queries import load_gatherings
 from taizhang.domain.reviews.actions.transitions import apply_moves, restore_submissions
 from taizhang.domain.reviews.models import Step, Submission
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, name_with_address
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.workflow import Move, State
 
@@ -169,7 +169,7 @@ def _read_version_before(correction: Correction, accepted_at: datetime, current:
             N_("The verdict accepted a correction of {record}, and this record has been changed again since."),
             N_("Undo the later change first, or correct the record on its page."),
             code="undo.built-on",
-            record=f"{activity.title} (/records/{activity.pk}/)",
+            record=name_with_address(activity.title, f"/records/{activity.pk}/"),
         )
     earlier = current | {name: details["before"][name] for name in changed}
     earlier["duties"] = sorted(map(str, Duty.objects.filter(pk__in=earlier["duties"]).values_list("pk", flat=True)))

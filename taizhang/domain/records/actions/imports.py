@@ -44,7 +44,7 @@ from taizhang.domain.records.imports.queries import (
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim
 from taizhang.domain.records.plan import LATE_DAYS
 from taizhang.domain.records.queries import RECORDED_STATES
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, name_with_address
 
 UNDOING_REASON = N_("The import of this record was undone.")
 CHANGING_VERBS = ("records.revise",)
@@ -161,9 +161,9 @@ def _refuse_built_on(records: ActivityQuerySet) -> None:
     if used is not None:
         raise Refused(
             N_("This import cannot be undone, because “{title}” of {held_on} has since been changed or built on."),
-            N_("Undo that on the record's page ({address}), or return the wrong records one by one."),
+            N_("Undo that on the page of {record}, or return the wrong records one by one."),
             code="undo.built-on",
             title=used.title,
             held_on=used.held_on,
-            address=f"/records/{used.pk}/",
+            record=name_with_address(used.title, f"/records/{used.pk}/"),
         )

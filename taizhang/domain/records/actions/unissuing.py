@@ -29,7 +29,7 @@ from taizhang.domain.records.facts import FACTS_SOURCE
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.records.notifications import withdraw_doubted_notices
 from taizhang.domain.records.required_duties import find_required_ids
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, name_with_address
 
 REASON = N_("The import that covered this duty was undone.")
 
@@ -98,7 +98,8 @@ def delete_duties(candidates: DutyQuerySet, by: Actor) -> int:
 def _refuse_waived(duties: DutyQuerySet) -> None:
     is_waived = Q(waiver__lapsed=False) & ~is_left_out()
     waived = duties.filter(is_waived | judged(None, JudgementKind.WAIVER_PENDING)).select_related("standard")
-    if named := [f"{duty.standard} {duty.occurrence} (/duties/{duty.pk}/)" for duty in waived[:MOST_NAMED]]:
+    shown = waived[:MOST_NAMED]
+    if named := [name_with_address(f"{duty.standard} {duty.occurrence}", f"/duties/{duty.pk}/") for duty in shown]:
         raise Refused(
             N_("This can no longer be undone, as later entries build on it: {things}."),
             N_("Revoke the waivers of these duties first."),
