@@ -30,6 +30,7 @@ def api_request(db, rf):
     request = rf.post("/api/v1/groups")
     request.account = access.account()
     request.by = access.actor(request.account)
+    request.decides = False
     return request
 
 
