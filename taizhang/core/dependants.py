@@ -12,6 +12,7 @@ row declares this in its `dependants.py`, which it imports in the hook `provide_
             bases=[Basis(Activity, "activity", verbs=["records.withdraw"])],
             find=find_grades_without_record,
             policy=Refuse(N_("Announced grades rest on this record: {rows}."), N_("Correct the grades instead.")),
+            fault=N_("Grades were announced, but their record is withdrawn."),
             address=lambda appraisal: f"/appraisals/{appraisal.pk}/",
         )
     )
@@ -19,7 +20,7 @@ row declares this in its `dependants.py`, which it imports in the hook `provide_
 An action that builds on a row must lock it, so that it cannot be withdrawn at the same moment.
 """
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -100,7 +101,8 @@ class Dependant:
 
     `find` returns the rows whose basis does not hold, among those that match its filter, which may be empty. It leaves
     out the rows that are marked already. `code` is also the code of the refusal or question, in which each row is
-    named by `label`, and linked to its `address`.
+    named by `label`, and linked to its `address`. If the policy refuses or asks, `fault` tells the office what is wrong
+    with a row that an earlier version stored. See `stored_faults.py`.
 
     `finds_only_faults` is false if `find` cannot tell whether a row was updated already. The update must then be safe
     to repeat, and stored data is not searched.
@@ -112,6 +114,7 @@ class Dependant:
     policy: Refuse | Ask | Follow
     address: Callable[[Any], str] | None = None
     label: Callable[[Any], str] = str
+    fault: str = ""
     finds_only_faults: bool = True
 
     def name_rows(self, rows: Sequence[Any]) -> list[str]:
@@ -125,13 +128,6 @@ class Dependant:
 def declare(dependant: Dependant) -> None:
     """Register a kind of row that is built on others."""
     DEPENDANTS[dependant.code] = dependant
-
-
-def find_stored_faults() -> Iterator[tuple[Dependant, list[Any]]]:
-    """Yield each kind of dependant that has rows whose basis does not hold, with those rows of the whole district."""
-    for dependant in DEPENDANTS.values():
-        if dependant.finds_only_faults and (rows := list(dict.fromkeys(dependant.find(Q())))):
-            yield dependant, rows
 
 
 def enforce_dependants(changes: Changes, notes: list[Note], **_signal: Any) -> None:

@@ -8,7 +8,7 @@ The form posts to the same view as the task's own page. That view needs no chang
 it to the next task.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
@@ -17,6 +17,8 @@ from django.http import HttpRequest
 from django.template.loader import render_to_string
 from django.utils.translation import gettext, pgettext
 from markupsafe import Markup
+
+from taizhang.domain.reviews.resubmissions import Resubmission
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,3 +106,5 @@ class Decision:
     content: TemplateFragment | None = None
     parts: Sequence[Act] = ()  # Links to the duties, records or members that the decision covers. A URL may be empty.
     remarks: Sequence[str] = ()
+    # Tells why earlier work was sent back, if `content` does not. It is called only for the open decision.
+    find_resubmission: Callable[[], Resubmission | None] | None = None

@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from unittest.mock import patch
 
 from taizhang.core import dependants
+from taizhang.core.stored_faults import find_stored_faults
 
 
 @contextmanager
@@ -18,4 +19,4 @@ def without_dependant(code: str) -> Iterator[None]:
 
 def list_stored_faults() -> dict[str, list[object]]:
     """Return the stored rows whose basis does not hold, keyed by the code of their declaration."""
-    return {dependant.code: rows for dependant, rows in dependants.find_stored_faults()}
+    return {dependant.code: rows for dependant, rows in find_stored_faults()}

@@ -88,6 +88,7 @@ class Work:
     # These submit the work again, with `CHANGED` in it or unchanged with the sentence `because`.
     change: Callable | None = None
     reply: Callable | None = None
+    changed: str = CHANGED  # What the reviewer reads of a change that is no text.
     # Where the reviewer decides: on the to-do page, and on the page of the work.
     is_in_to_do: bool = True
     is_on_page: bool = True
@@ -249,6 +250,8 @@ def explanation(town):
         partial(explain_duties, duty=duty, words=TYPED),
         lambda because, by: answer_explanations(duties=[duty.pk], words=because, by=by),
         typed=f'value="{TYPED}"',
+        change=partial(explain_duties, duty=duty, words=CHANGED),
+        is_on_page=False,
     )
 
 
@@ -272,6 +275,8 @@ def remittance(town):
         partial(dues.remittance, collection),
         lambda because, by: decide_remittance(remittance=waiting.get(), accept=False, answer=because, by=by),
         typed="元",
+        changed="未作任何修改",
+        is_on_page=False,
     )
 
 
@@ -282,6 +287,8 @@ def election(town):
         lambda **_values: meeting.submit(),
         partial(return_election, election=meeting.election),
         typed="当选",
+        change=lambda **_values: meeting.assign().submit(),
+        changed="分工",
     )
 
 

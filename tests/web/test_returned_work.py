@@ -44,14 +44,11 @@ REPLY = "两户已迁出"
 # The reviewer of these reads no comparison, for the reason given.
 UNCOMPARED = {
     kinds.case_answer: "The case's page shows the whole conversation.",
-    kinds.election: "Its record is reviewed like any other.",
-    kinds.explanation: "It is one sentence, and the duty's page shows only the last.",
     kinds.form: "Nobody reviews an answer.",
-    kinds.remittance: "A disputed remittance ends, and the next is another.",
 }
 COMPARED = [*(kind for kind in KINDS.values() if kind not in UNCOMPARED), kinds.received_step]
 # The forms of these have no input for a sentence.
-WITHOUT_REPLY = (kinds.record, kinds.correction, kinds.log_row)
+WITHOUT_REPLY = (kinds.record, kinds.correction, kinds.log_row, kinds.election, kinds.explanation, kinds.remittance)
 # These end a request for good, or undo the user's own act, so nothing is to be corrected.
 FINAL = """decide_entry_days decide_exemptions decide_relief decide_veto decline_reading reject_override
 reject_recovery"""
@@ -143,7 +140,7 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
     assert not read_return(open_page(client, work.address))
     if kind in COMPARED:
         for page, note in read_resubmissions(course):
-            assert BECAUSE in note and kinds.CHANGED in (page if kind is kinds.correction else note)
+            assert BECAUSE in note and work.changed in (page if kind is kinds.correction else note)
 
 
 @pytest.mark.parametrize("kind", [kind for kind in COMPARED if kind not in WITHOUT_REPLY])

@@ -7,6 +7,7 @@ with `makemigrations --empty`.
 from taizhang.config.repairs.definitions import Repair
 from taizhang.config.repairs.files import clear_cache, erase_originals
 from taizhang.config.repairs.points import reverse_doubted_points
+from taizhang.core.stored_faults import note_stored_faults
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
 from taizhang.domain.assessments.actions.false_records import lift_stored_vetoes
 from taizhang.domain.assessments.actions.outdated import update_outdated_marks
@@ -30,4 +31,5 @@ REPAIRS = (
     Repair("sums of dues", update_stale_records, before=FORMAT_26),
     Repair("baseless vetoes", lift_stored_vetoes, before=FORMAT_26),
     Repair("outdated results", update_outdated_marks, before=FORMAT_26),
+    Repair("faults for the office", note_stored_faults, before=FORMAT_26),
 )

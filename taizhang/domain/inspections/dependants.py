@@ -1,4 +1,4 @@
-"""Declare what is built on visits and on findings of false records."""
+"""Declare what is built on visits and on findings."""
 
 from collections.abc import Sequence
 
@@ -7,7 +7,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from taizhang.core.actor import Actor, system_actor
 from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
 from taizhang.domain.inspections.findings.models import Finding
-from taizhang.domain.inspections.visits.models import Visit
+from taizhang.domain.inspections.visits.models import Recount, Visit
 from taizhang.domain.records.actions.reviews import recall_record
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import Activity, Draft
@@ -18,6 +18,16 @@ from taizhang.kernel.workflow import State
 def find_findings_of_cancelled_visits(among: Q) -> QuerySet[Finding]:
     """Find the findings that were made on a visit which is said not to have taken place."""
     return Finding.objects.active().filter(among, visit__in=Visit.objects.cancelled())
+
+
+def find_recounts_of_cancelled_visits(among: Q) -> QuerySet[Recount]:
+    """Find the recounts that enter the scores although their visit is said not to have taken place."""
+    return Recount.objects.active().filter(among, visit__in=Visit.objects.cancelled()).select_related("activity")
+
+
+def find_recurrences_of_withdrawn(among: Q) -> QuerySet[Finding]:
+    """Find the findings that count as a problem which came back, although the earlier finding is withdrawn."""
+    return Finding.objects.active().filter(among, came_back_of__withdrawn_at__isnull=False)
 
 
 def find_cleared_returns(among: Q) -> QuerySet[Activity]:
@@ -47,6 +57,29 @@ declare(
         bases=[Basis(Visit, "visit", verbs=["visits.cancel"])],
         find=find_findings_of_cancelled_visits,
         policy=Refuse(N_("Findings were made on this visit: {rows}."), N_("Withdraw them first.")),
+        fault=N_("The finding was made on a visit that is cancelled. Restore the visit, or withdraw the finding."),
+        address=lambda finding: f"/findings/{finding.pk}/",
+        label=lambda finding: finding.number,
+    )
+)
+declare(
+    Dependant(
+        code="inspections.visit-has-recounts",
+        bases=[Basis(Visit, "visit", verbs=["visits.cancel"])],
+        find=find_recounts_of_cancelled_visits,
+        policy=Refuse(N_("Records were recounted on this visit: {rows}."), N_("Withdraw these recounts first.")),
+        fault=N_("The record was recounted on a visit that is cancelled. Restore the visit, or withdraw the recount."),
+        address=lambda recount: f"/visits/{recount.visit_id}/recounts/",
+        label=lambda recount: recount.activity.title,
+    )
+)
+declare(
+    Dependant(
+        code="findings.came-back",
+        bases=[Basis(Finding, "came_back_of", verbs=["findings.withdraw"])],
+        find=find_recurrences_of_withdrawn,
+        policy=Refuse(N_("Later findings say that this problem has come back: {rows}."), N_("Withdraw them first.")),
+        fault=N_("The finding counts as having come back, but the earlier one is withdrawn. Raise it anew instead."),
         address=lambda finding: f"/findings/{finding.pk}/",
         label=lambda finding: finding.number,
     )

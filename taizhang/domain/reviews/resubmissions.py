@@ -7,7 +7,7 @@ must say why in a sentence.
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date
 from typing import NamedTuple
 
 from taizhang.domain.reviews.models import Step, Submission
@@ -31,7 +31,7 @@ class Resubmission:
 
     because: str
     by_name: str
-    at: datetime
+    at: date
     changes: Sequence[Difference] | None  # None if the two versions cannot be compared.
     reply: str = ""  # The submitter's sentence.
 

@@ -7,6 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from taizhang.core.actor import Actor
 from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
 from taizhang.domain.assessments.models import SchemeVersion, SchemeWithdrawal
+from taizhang.domain.orgs.names import name_organization
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_
 from taizhang.kernel.workflow import State
@@ -51,6 +52,10 @@ def _update_duties(appraisals: Sequence[Appraisal], by: Actor) -> None:
         update_appraisal_duties(appraisal, by)
 
 
+def _name_with_branch(row: Appraisal | ScoreRound) -> str:
+    return f"{name_organization(row.organization)} {row}"
+
+
 def _build_address(appraisal: Appraisal) -> str:
     return f"/appraisals/{appraisal.pk}/"
 
@@ -64,7 +69,9 @@ declare(
             N_("The record cannot be withdrawn, because announced grades rest on it: {rows}."),
             N_("Revise the record instead. Announced grades change only by a correction."),
         ),
+        fault=N_("Grades were announced, but their record is withdrawn. Have the branch submit it again."),
         address=_build_address,
+        label=_name_with_branch,
     )
 )
 declare(
@@ -76,7 +83,9 @@ declare(
             N_("The branch already has an appraisal for that year: {rows}."),
             N_("Continue with that one. A member who was appraised later is added there by a correction."),
         ),
+        fault=N_("The branch has two appraisals for one year. Have it withdraw the record of one."),
         address=_build_address,
+        label=_name_with_branch,
     )
 )
 declare(
@@ -97,7 +106,8 @@ declare(
             N_("Members have been shown scores under this version: {rows}."),
             N_("Ask those branches to withdraw the scores first, or publish a version for a later period."),
         ),
+        fault=N_("Members were shown scores under a withdrawn scheme. Have the branch withdraw them."),
         address=lambda scores: f"/appraisals/scores/{scores.organization.code}/?period={scores.period}",
-        label=lambda scores: f"{scores.organization.code} {scores}",
+        label=_name_with_branch,
     )
 )

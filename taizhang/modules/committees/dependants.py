@@ -38,6 +38,7 @@ declare(
             N_("They do not come back with the meeting. If only its day is wrong, correct the day instead."),
             _withdraw,
         ),
+        fault=N_("The decision is open, but its meeting was removed. Withdraw it, or restore the meeting."),
         address=lambda resolution: f"/committees/decisions/{resolution.pk}/",
     )
 )

@@ -1,6 +1,7 @@
 """Show remittances and requests for dues relief as pending decisions, on the to-do page and the account page."""
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import Any
 
 from django.db.models import F, QuerySet
@@ -8,11 +9,12 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.domain.reviews.resubmissions import Difference, Resubmission
 from taizhang.kernel.dues.amounts import format_yuan
 from taizhang.modules.dues import labels
 from taizhang.modules.dues.entries import ANSWER
 from taizhang.modules.dues.lookups import APPROVE, REMIT
-from taizhang.modules.dues.models import Relief
+from taizhang.modules.dues.models import Relief, Remittance, State
 from taizhang.modules.dues.queries import find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision
@@ -70,7 +72,22 @@ def describe_remittances(_request: PageRequest, remittances: Sequence[Any]) -> I
             form=_build_form(reverse("dues:remittance_decision", args=[remittance.pk]), confirm, decline),
             author=remittance.recorded_by_name,
             remarks=[central.format(amount=format_yuan(remittance.central))] if remittance.central else [],
+            find_resubmission=partial(_find_resubmission, remittance),
         )
+
+
+def _find_resubmission(remittance: Remittance) -> Resubmission | None:
+    """Compare a remittance with the previous one between the same organisations, if that was disputed."""
+    between = Remittance.objects.filter(organization=remittance.organization_id, receiver=remittance.receiver_id)
+    earlier = between.active().filter(recorded_at__lt=remittance.recorded_at).order_by("recorded_at").last()
+    if earlier is None or earlier.state != State.DECLINED or earlier.decided_on is None:
+        return None
+    pairs = (
+        Difference(gettext("Amount"), format_yuan(earlier.amount), format_yuan(remittance.amount)),
+        Difference(gettext("Date"), format_day(earlier.sent_on), format_day(remittance.sent_on)),
+    )
+    changes = [pair for pair in pairs if pair.before != pair.after]
+    return Resubmission(earlier.answer, earlier.decided_by_name, earlier.decided_on, changes)
 
 
 def describe_reliefs(_request: PageRequest, reliefs: Sequence[Any]) -> Iterator[Decision]:

@@ -50,6 +50,7 @@ declare(
         bases=[Basis(Payment, _match_payers)],
         find=find_uncovered_refunds,
         policy=Refuse(N_("Some of this money has already been refunded to {rows}."), N_("Withdraw the refund first.")),
+        fault=N_("More dues were refunded than were paid. Have the branch withdraw the refund."),
         address=lambda refund: f"/dues/members/{refund.person_id}/",
         label=lambda refund: refund.person.name,
     )
@@ -72,6 +73,7 @@ declare(
                 "confirmed, its receiver must first undo that."
             ),
         ),
+        fault=N_("The balance of dues is negative. Have the payments and remittances checked."),
         address=_link_outgoings,
         label=lambda overdraft: overdraft.name,
     )
@@ -85,6 +87,7 @@ declare(
             N_("The approved record {rows} would have no payment left."),
             N_("Ask the reviewing office to undo its approval first."),
         ),
+        fault=N_("The approved record of dues has no payment left. Undo its approval."),
         address=lambda record: f"/records/{record.pk}/",
         label=lambda record: record.title,
     )

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
+from uuid import UUID
 
 from django.db.models import Q
 from django.db.models.functions import Coalesce, ExtractYear
@@ -17,6 +18,7 @@ from taizhang.modules.dues.models import Payment, Remittance, State
 class Overdraft:
     """An organisation whose balance of dues is negative."""
 
+    pk: UUID
     code: str
     name: str
     has_remitted: bool  # If it has not, only refunds have taken money out.
@@ -38,7 +40,7 @@ def find_overdrafts(among: Q) -> list[Overdraft]:
         overdrawn |= {key for key in negative if find_first_open_day(key, date.max) <= day}
     senders = {key for key, _year in remitting}
     return [
-        Overdraft(organization.code, name_organization(organization), organization.pk in senders)
+        Overdraft(organization.pk, organization.code, name_organization(organization), organization.pk in senders)
         for organization in Organization.objects.filter(pk__in=overdrawn).order_by("code")
     ]
 

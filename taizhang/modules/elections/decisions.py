@@ -10,8 +10,11 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import REVIEW_REASON
+from taizhang.core.unseen import HARMLESS_VERBS
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.reviews.resubmissions import Difference, Resubmission, find_last_return
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.choices import ElectionStage
 from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
@@ -19,6 +22,7 @@ from taizhang.modules.elections.lookups import REVIEW
 from taizhang.modules.elections.models import STAGE_CONDITIONS, Candidate, Election
 from taizhang.modules.elections.proceedings import load_proceedings
 from taizhang.modules.elections.progress import list_all_warnings
+from taizhang.web.access.verbs import get_verb_label
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
 from taizhang.web.ui.formats import format_day
@@ -66,7 +70,22 @@ def describe_result(
         since=election.activity.submission.submitted_at,
         form=form,
         content=TemplateFragment("elections/result.html", context),
+        find_resubmission=partial(_find_resubmission, election),
     )
+
+
+def _find_resubmission(election: Any) -> Resubmission | None:
+    """Return why an election's result was sent back, with each step of the election that was taken since."""
+    step = find_last_return(election.activity.submission)
+    if step is None:
+        return None
+    entries = AuditEntry.objects.about(election.pk)
+    last_return = entries.filter(verb="elections.return").values_list("number", flat=True).last()
+    later = entries.filter(number__gt=last_return) if last_return else entries.filter(at__gt=step.at)
+    steps = later.exclude(verb__in=(*HARMLESS_VERBS, "elections.submit", "elections.withdraw"))
+    changes = [Difference(entry.actor_name, "", get_verb_label(entry.verb)) for entry in steps]
+    # Files are added by submitting, so without a step it is not certain that nothing has changed.
+    return Resubmission(step.because, step.by_name, step.at, changes or None)
 
 
 def _select_submitted(decider: Decider) -> QuerySet[Any, Any]:

@@ -24,6 +24,7 @@ declare(
             N_("This record was approved together with an election, which has changed the posts: {rows}."),
             N_("Revoke the approval of the election, which also revokes that of the record."),
         ),
+        fault=N_("The election is approved, but its record is not. Approve the record, or revoke the election."),
         address=lambda election: f"/elections/{election.pk}/",
         label=lambda election: election.activity.title,
     )

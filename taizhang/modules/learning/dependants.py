@@ -43,6 +43,7 @@ declare(
             N_("Attendance has been taken, and members have their hours from it: {rows}."),
             N_("Correct that attendance first, or remove only the sessions that will not be held."),
         ),
+        fault=N_("Attendance was taken, but the session was removed. Restore it, or clear the attendance."),
         address=lambda session: f"/learning/sessions/{session.pk}/roll/",
         label=lambda session: f"{session.course} {session}",
     )

@@ -411,6 +411,7 @@ VERBS: Mapping[str, StrPromise] = {
     "tours.record": _("recorded a stop of a tour"),
     "tours.correct": _("corrected the notes of a stop"),
     "tours.withdraw": _("withdrew the notes of a stop"),
+    "upgrade.examine": _("found earlier records that need a correction"),
     "visits.plan": _("created a yearly plan of visits"),
     "visits.widen": _("merged inspection items"),
     "visits.narrow": _("undid the merging of inspection items"),

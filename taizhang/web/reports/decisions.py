@@ -37,9 +37,7 @@ def describe_move(request: PageRequest, context: Mapping[str, Any]) -> Decision 
     move = _choose_move(request, context)
     if move is None:
         return None
-    hidden = {"version": context["version"]}
-    if move.route == "approval" and context["people"]:
-        hidden["to"] = context["people"][0][0]
+    hidden = {"to": context["people"][0][0]} if move.route == "approval" and context["people"] else {}
     parts = {**context, "route": move.route}
     back = _offer_return(request, context)
     form = AnswerForm(

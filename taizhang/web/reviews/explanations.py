@@ -4,17 +4,21 @@ An explanation that covers several duties is one decision.
 """
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import Any
+from uuid import UUID
 
 from django.contrib.postgres.aggregates import ArrayAgg
 from django.db.models import Min, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.givers import find_waiver_obstacles
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.waiting import find_explanations_to_answer
+from taizhang.domain.reviews.resubmissions import Difference, Resubmission
 from taizhang.web.decision_kinds import Decider, find_full_names
 from taizhang.web.decisions import Act, AnswerButton, AnswerForm, Decision
 from taizhang.web.duties.views.explanations import name_with_period
@@ -65,4 +69,14 @@ def describe_explanations(request: PageRequest, rows: Sequence[Any]) -> Iterator
             remarks=list(dict.fromkeys(obstacles[key].sentence(gettext) for key in keys if key in obstacles)),
             author=row["by_name"],
             parts=parts if len(parts) > 1 else (),
+            find_resubmission=partial(_find_resubmission, keys, row["words"]),
         )
+
+
+def _find_resubmission(duty_ids: Sequence[UUID], words: str) -> Resubmission | None:
+    """Compare an explanation with the last one that the office has answered, if there is one."""
+    earlier = Explanation.objects.filter(duty__in=duty_ids, noted=False).exclude(answer="").last()
+    if earlier is None or earlier.answered_at is None:
+        return None
+    changes = [Difference(gettext("Explanation"), earlier.words, words)] if earlier.words != words else []
+    return Resubmission(earlier.answer, earlier.answered_by_name, earlier.answered_at, changes)

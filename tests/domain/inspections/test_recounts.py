@@ -107,6 +107,13 @@ def test_a_visit_that_is_to_come_or_was_cancelled_recounts_nothing():
     assert not activity.recounts.exists()
 
 
+def test_a_visit_is_cancelled_only_after_its_recounts_are_withdrawn():
+    made = recount(where=records.branch())
+    refused("inspections.visit-has-recounts", cancel_visit, visit=made.visit, because="防汛值守", by=SEED)
+    withdraw_recount(made=made, by=recounter())
+    assert cancel_visit(visit=made.visit, because="防汛值守", by=SEED)
+
+
 def test_impossible_numbers_and_differences_without_words_are_refused():
     where = records.branch()
     by = recounter()

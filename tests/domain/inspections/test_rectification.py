@@ -168,6 +168,8 @@ def test_what_came_back_is_a_new_finding_that_names_the_old_one_and_has_time_of_
     seen_on_a_visit = inspections.finding(
         finding.visit, item="A2", came_back_of=Finding.objects.with_state().get(pk=finding.pk)
     )
+    with refused("findings.came-back"):
+        withdraw_finding(finding=finding, because="当初查错了", by=later)
     undo_recheck(finding=finding, because="看错了支部", by=later)
     assert list(finding.came_back.active()) == [seen_on_a_visit]
     assert Finding.objects.with_state().get(pk=anew.pk).state is FindingState.WITHDRAWN
@@ -194,3 +196,14 @@ def test_nobody_accepts_or_checks_again_what_he_answers_for_and_an_acceptance_is
     again = undo_decision(finding=finding, because="点错了", by=officer)
     assert (again.state, again.rectification.accepted_words) == (FindingState.HANDED_IN, "")
     assert not Notice.objects.filter(kind="finding-accepted").exists()
+
+
+def test_undoing_a_return_takes_back_its_time_but_not_a_later_extension(cast):
+    finding = handed_in(cast)
+    first, officer = finding.rectification.due_on, by(cast.district_officer)
+    return_rectification(finding=finding, because="材料不全", due_on=SOON, by=officer)
+    assert undo_decision(finding=finding, by=officer).rectification.due_on == first < SOON
+
+    return_rectification(finding=finding, because="材料不全", due_on=SOON, by=officer)
+    extend_deadline(finding=finding, due_on=date(2018, 9, 30), because="书记住院", by=officer)
+    assert undo_decision(finding=finding, by=officer).rectification.due_on == date(2018, 9, 30)

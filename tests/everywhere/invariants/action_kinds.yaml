@@ -545,6 +545,7 @@ internal:
   - config.undo_wrong_days
   - core.accept_rows
   - core.clear_expired
+  - core.note_stored_faults
   - dues.pass_on_reliefs
   - dues.restate_dues
   - dues.update_records

@@ -9,6 +9,14 @@ UNBOUND = {
     "exams.apply_import": "It only adds questions, and only its uploader sees the file.",
     "learning.answer_invitation": "An invitation is answered beside those of others, and does not change.",
 }
+# These rest on rows about which no audit entry need exist yet.
+BOUND_OTHERWISE = {
+    "assessments.close_period": "It compares a hash of the calculated results.",
+    "exams.judge_answers": "A finished answer does not change, and only a colleague's mark is noted under it.",
+    "forms.submit_answer": "It is the user's own answer, which only a colleague's answer changes.",
+    "inspections.raise_visit_findings": "The form names observations, which are replaced instead of changed.",
+    "registers.acknowledge_refusal": "It only takes note, in the name of the system.",
+}
 
 
 @cache

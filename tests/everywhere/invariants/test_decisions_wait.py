@@ -1,18 +1,23 @@
 """Every deciding action answers a line of the to-do list, and is then listed once among the past decisions."""
 
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 import yaml
 from django.db import transaction
 
 from taizhang.core import actions
+from taizhang.core.unseen import Unseen, build_probe
 from taizhang.domain.access.models import Account
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.ids import uuid7
 from taizhang.web.additions import Section
 from taizhang.web.inbox.done import list_past_decisions
 from tests.everywhere.invariants.action_kinds import list_actions
+from tests.everywhere.invariants.seen_rules import BOUND_OTHERWISE, UNBOUND
 from tests.everywhere.invariants.waiting_answers import ANSWERS
 from tests.everywhere.invariants.waiting_district import TODAY, build_district
 from tests.everywhere.invariants.waiting_lines import LazyCopy, build_request, find_addresses
@@ -53,12 +58,26 @@ def list_exempt(section: str) -> set[str]:
     return {name for names in reasons.values() for name in names.split()}
 
 
+def is_refused_if_unseen(town, matter, by) -> bool:
+    """Give the answer from a page that is older than the matter, as if colleagues had done everything since."""
+    stranger = replace(by, person_id=uuid7(), seen=0)
+    with transaction.atomic(), patch.object(actions, "build_probe", lambda keys, _by: build_probe(keys, stranger)):
+        try:
+            matter.answer(town, replace(by, seen=0))
+        except Unseen:
+            return True
+        finally:
+            transaction.set_rollback(True)
+    return False
+
+
 def check_answer(town, matter, called, answered: set[str]):
     """Answer a matter, and yield what is wrong. If a deciding action did that, add its name to `answered`."""
     if matter.prepare:
         matter.prepare(town)
     request = build_request(town, matter.holder)
     was_listed = find_addresses(town, matter, request, OWN_WORK)
+    is_bound = is_refused_if_unseen(LazyCopy(town), matter, request.by)
     last_number = actions.last_entry_number()
     called.clear()
     matter.answer(town, request.by)
@@ -67,6 +86,8 @@ def check_answer(town, matter, called, answered: set[str]):
         return
     answered.add(name)
     expected = 0 if name in list_exempt("not under done") else called.count(name)
+    if not is_bound and name not in UNBOUND | BOUND_OTHERWISE:
+        yield f"is not refused by {name} for somebody who has seen nothing"
     if not was_listed:
         yield f"is not listed before {name}"
     if find_addresses(town, matter, request):

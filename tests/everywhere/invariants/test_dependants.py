@@ -1,7 +1,7 @@
 """Each reference to a row that can be withdrawn has a declared dependant, or a reason why it needs none.
 
-The answers are in the folder `dependants`. Each lists `references`, and has one of these: `declared`, the codes of
-their dependants; a `reason`; or `open`, which describes a known fault.
+The answers are in the folder `dependants`. Each lists `references`, and has either `declared`, the codes of their
+dependants, or a `reason`.
 """
 
 import re
@@ -12,7 +12,7 @@ import yaml
 from django.apps import apps
 from django.db.models import Model
 
-from taizhang.core.dependants import DEPENDANTS
+from taizhang.core.dependants import DEPENDANTS, Follow
 
 FOLDER = Path(__file__).with_name("dependants")
 WITHDRAWAL_COLUMN = re.compile(
@@ -59,5 +59,10 @@ def test_each_reference_to_what_can_be_withdrawn_is_answered_once():
 
 def test_each_answer_names_declared_dependants_or_gives_a_reason():
     for answer in list_answers():
-        assert answer.keys() - {"references"} in ({"declared"}, {"reason"}, {"open"}), answer
+        assert answer.keys() - {"references"} in ({"declared"}, {"reason"}), answer
         assert set(answer.get("declared", ())) <= DEPENDANTS.keys(), answer
+
+
+def test_each_fault_that_needs_a_person_is_described_and_linked_for_the_office():
+    for dependant in DEPENDANTS.values():
+        assert isinstance(dependant.policy, Follow) or (dependant.fault and dependant.address), dependant.code

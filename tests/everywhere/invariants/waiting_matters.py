@@ -81,8 +81,16 @@ from tests.support.scenarios.district import gathering
 WHY = "情况有变"
 # The sources that yield only links below the list, the one whose rows are the kinds of notice, and the monthly roll
 # of dues, which waits for no one subject.
-# Outdated results are tested in tests/web/reports/test_outdated_results.py.
-WITHOUT_ROW = {"outdated results", "dues", "inspections", "register shortcuts", "shortcuts", "messages"}
+# The first two are tested in web/reports/test_outdated_results.py and modules/appraisal/test_dependants.py.
+WITHOUT_ROW = {
+    "outdated results",
+    "stored faults",
+    "dues",
+    "inspections",
+    "register shortcuts",
+    "shortcuts",
+    "messages",
+}
 DUTIES = "duties"  # the lines that the list adds to those of its sources
 # The matters of these sources name no ordinary member. When one has left, it is enough that they are still listed.
 APART_FROM_MEMBERS = {

@@ -272,14 +272,16 @@ def test_doubts_and_refusals_stop_at_their_fields_and_the_input_outlasts_a_lost_
     expect(page.locator("[data-answer=ballots]")).to_contain_text("举手表决")
     page.locator("summary:visible").first.click()  # This sends the draft without waiting half a minute.
     expect_draft(page, "kept")
-    address = page.url
     another = page.context.new_page()
     page.close()
     another.context.set_offline(False)
-    another.goto(address)
+    another.goto(f"{live}/")
+    another.locator("[data-unsent-drafts] a").click()
     expect(another.locator("[name=decision-1-text]")).to_have_value("网络断了也不丢")
     expect_draft(another, "saved")
     expect(another.locator("#ballots")).to_have_attribute("open", "")
+    another.goto(f"{live}/inbox/")
+    expect(another.locator("[data-unsent-drafts]")).to_be_hidden()
 
 
 def test_a_large_photo_is_sent_smaller_and_the_message_is_copied_over_plain_http(district, live, page):

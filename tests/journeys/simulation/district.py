@@ -43,6 +43,18 @@ class LockedPeriod:
 
 
 @dataclass
+class OpenPage:
+    """A form that a user has left open, with what its page showed of the row `pk`."""
+
+    pk: UUID
+    kind: str
+    user: User
+    address: str
+    fields: dict[str, str]
+    shown: list[Any]
+
+
+@dataclass
 class District:
     """What the events have done to a district so far."""
 
@@ -71,6 +83,7 @@ class District:
     unadmitted: dict[UUID, Member] = field(default_factory=dict)  # their admissions were undone
     imported_departures: dict[UUID, UUID] = field(default_factory=dict)  # the member of each import
     matters: dict[UUID, Matter] = field(default_factory=dict)  # on which villages vote
+    open_pages: dict[UUID, OpenPage] = field(default_factory=dict)
 
     @property
     def today(self) -> date:

@@ -26,6 +26,7 @@ from tests.journeys.simulation.checks import (
     confirmations,
     decisions,
     indicators,
+    laws,
     locks,
     outcomes,
     pages,
@@ -51,8 +52,9 @@ AFTER_EACH_EVENT = (
     procedures.check_admissions,
     confirmations.check_transfer_duties,
     decisions.check_decided_values,
+    laws.check_laws,
 )
-AFTER_EACH_MONTH = (balances.check_money, balances.check_return, waiting.check_notices)
+AFTER_EACH_MONTH = (balances.check_money, balances.check_return, waiting.check_notices, laws.check_dependants)
 # These checks request pages or count day by day. They take turns, so that most of the time goes to events.
 IN_TURN = (
     (waiting.check_to_do_list, balances.check_hours, outcomes.check_outcomes),

@@ -16,6 +16,7 @@ FREQUENCIES = (0, 0, 0.3, 0.3, 0.5, 0.5, 2)  # A seed multiplies the usual frequ
 OF_PROCEDURES = (".admissions", ".transfers")  # modules of events
 OF_OUTCOMES = (".outcomes",)
 OF_MATTERS = (".matters",)
+OF_OVERLAPS = (".overlaps",)
 OFFICE_HOURS = range(8 * 60, 21 * 60)  # minutes of the day
 
 
@@ -38,7 +39,8 @@ class Script:
 
 def list_toured_events() -> list[str]:
     """List the kinds of the tour. The others need each other, so their own tests order them."""
-    return [name for name, event in load_events().items() if not event.is_of(OF_PROCEDURES + OF_OUTCOMES + OF_MATTERS)]
+    others = OF_PROCEDURES + OF_OUTCOMES + OF_MATTERS + OF_OVERLAPS
+    return [name for name, event in load_events().items() if not event.is_of(others)]
 
 
 def draw_script(seed: int, months: int) -> Script:

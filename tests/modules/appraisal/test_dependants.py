@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
+from taizhang.core.stored_faults import note_stored_faults
 from taizhang.domain.assessments.actions import schemes
 from taizhang.domain.records.actions.exclusions import exclude_records
 from taizhang.domain.records.actions.records import withdraw_record
@@ -60,7 +61,13 @@ def test_a_withdrawn_record_cannot_bring_a_second_appraisal_back():
     assert attempt(gathering, town, "L07", id=sheet.activity_id) == "appraisal.twice"
 
 
-def test_what_earlier_versions_allowed_is_found_and_one_of_two_appraisals_can_be_withdrawn():
+def list_appraisals_to_do(account) -> set[str]:
+    page = html.fromstring(browser_of(account).get("/inbox/").text)
+    return set(page.xpath("//main//a[starts-with(@href, '/appraisals/')]/@href"))
+
+
+def test_what_earlier_versions_allowed_is_listed_for_the_office_until_one_of_two_appraisals_is_withdrawn(settings):
+    settings.TODAY = date(2018, 5, 31)
     branches = with_open_sheets()
     town, sheet = branches.town, branches.sheet
     sheets.announce_grades(appraisal=sheet, by=SEED)
@@ -72,9 +79,14 @@ def test_what_earlier_versions_allowed_is_found_and_one_of_two_appraisals_can_be
     with without_dependant("appraisal.twice"):
         gathering(town, "L07", id=sheet.activity_id)
     assert list_stored_faults() == {"appraisal.twice": [second, sheet]}
+    assert list_appraisals_to_do(town.district_officer) == set()
+    note_stored_faults(by=SEED)
+    assert list_appraisals_to_do(town.district_officer) == {f"/appraisals/{row.pk}/" for row in (sheet, second)}
+    assert list_appraisals_to_do(town.street_officer) == set()
 
     withdraw_record(activity=second.activity, by=actor(town.secretary))
     assert list_stored_faults() == {}
+    assert list_appraisals_to_do(town.district_officer) == set()
 
 
 def test_scores_that_members_were_shown_hold_their_scheme(monkeypatch):

@@ -106,7 +106,7 @@ def test_a_second_person_releases_a_draft_which_is_then_read_proved_and_recalled
 
     # Its author cannot release it, and nobody can release a text that has changed since they read it.
     office.post(f"{page}release/", {"posts": ["secretary"]})
-    browser_of(town.district_officer).post(f"{page}release/", {"posts": ["secretary"], "version": "earlier"})
+    browser_of(town.district_officer).post(f"{page}release/", {"posts": ["secretary"], "seen_until": 0})
     assert not draft.steps.exists()
 
     assert f"{page}proof.pdf" in move(town.district_officer, draft, "release", posts=["secretary"])

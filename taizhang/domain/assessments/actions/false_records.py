@@ -40,7 +40,9 @@ def decide_veto(*, organization_id: UUID, period: Period, applies: bool, because
     because = require_reason(because, MARK_REASON)
     require_outsider([organization_id], by)
     require_requested_mark(FABRICATION, period, by.on)
-    if not FalseRecord.objects.in_period(period).filter(activity__organization=organization_id).exists():
+    named = FalseRecord.objects.in_period(period).filter(activity__organization=organization_id)
+    finding_ids = set(named.values_list("finding_id", flat=True))
+    if not finding_ids:
         raise Refused(
             N_("No finding names a record of this organisation in {period}."),
             N_("Choose from the records on the page of the finding."),
@@ -56,13 +58,13 @@ def decide_veto(*, organization_id: UUID, period: Period, applies: bool, because
     lock_audit_trail()  # Marks are given one at a time, and never while a period is being closed.
     subject = {"organization_id": organization_id, "period": str(period), "measure": FABRICATION}
     earlier = Mark.objects.active().filter(**subject)
+    bases = [*finding_ids, *earlier.values_list("pk", flat=True)]
     was_applied = earlier.filter(numerator__gt=0).exists()
     earlier.update(taken_back_at=by.at, taken_back_by_name=by.name, taken_back_because=because)
     values = {"numerator": int(applies), "denominator": 1, "because": because}
     mark: Mark = Mark.objects.create(**subject, **values, by_id=by.person_id, by_name=by.name, at=by.at)
-    note(
-        Note("marks.give", mark, by, label=str(mark), details={"measure": FABRICATION, "period": mark.period, **values})
-    )
+    details = {"measure": FABRICATION, "period": mark.period, **values}
+    note(Note("marks.give", mark, by, label=str(mark), details=details, rests_on=bases))
     if applies != was_applied:
         _notify(mark, period, applies, because, by)
         for assessment in closed:

@@ -170,7 +170,8 @@ def register_person(*, entry: PersonEntry, by: Actor, allow_fictional: bool = Fa
 @action
 def tell_people_apart(*, person: Person, others: Sequence[Person], by: Actor) -> None:
     """Record that `others` are not the same person as `person`, so that they are not proposed as duplicates again."""
-    note(Note(TELL_APART, person, by, _current_organization(person, by), subjects=[other.pk for other in others]))
+    keys = [other.pk for other in others]
+    note(Note(TELL_APART, person, by, _current_organization(person, by), subjects=keys, rests_on=[person.pk, *keys]))
 
 
 def _update_known_person(person: Person, entry: PersonEntry, entered: Person, by: Actor) -> list[Doubt]:

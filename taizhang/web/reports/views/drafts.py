@@ -26,7 +26,7 @@ from taizhang.web.reports.editor import build_texts, find_report_tables
 from taizhang.web.reports.field_names import read_field_names
 from taizhang.web.reports.forms import AddressingForm, KeyItemForm, LetterheadForm, ReportForm, WordingForm
 from taizhang.web.reports.lookups import WRITE, find_office, find_own_report
-from taizhang.web.reports.views.moves import lock_as_read, pass_to_person
+from taizhang.web.reports.views.moves import pass_to_person
 from taizhang.web.reports.views.reports import build_editing, build_sheet
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.forms import clean_form
@@ -103,9 +103,9 @@ def letterhead_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
 @page(WRITE, methods=("POST",))
 def report_addressing(request: PageRequest, key: UUID) -> HttpResponse:
     """Change the addressees and the signer of a draft report."""
-    with lock_as_read(request, find_own_report(request, key)) as report:
-        addressing = Addressing(**clean_form(AddressingForm(request.POST)))
-        actions.change_addressing(report=report, addressing=addressing, by=request.by)
+    report = find_own_report(request, key)
+    addressing = Addressing(**clean_form(AddressingForm(request.POST)))
+    actions.change_addressing(report=report, addressing=addressing, by=request.by)
     show_message(request, gettext("Saved. Your office's next document of this kind starts with the same entries."))
     return see_other(_redirect_to("report", key))
 

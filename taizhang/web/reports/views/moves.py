@@ -1,12 +1,9 @@
 """Views to pass reports on, and to check, return, sign, issue and recall them."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from urllib.parse import urlencode
 from uuid import UUID
 
 from django.contrib import messages
-from django.db import transaction
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -21,7 +18,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.reports.decisions import ANSWER_NAME
 from taizhang.web.reports.forms import HandoverForm, IssueForm, NumberForm, SignatureForm
 from taizhang.web.reports.lookups import SIGN, WRITE, find_own_report
-from taizhang.web.reports.views.reports import COMPARE, build_version
+from taizhang.web.reports.views.reports import COMPARE
 from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -54,14 +51,14 @@ def handover_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 @page(WRITE, methods=("POST",))
 def report_approval(request: PageRequest, key: UUID) -> HttpResponse:
     """Mark a draft as checked. If the parameter `to` names a person, ask them to sign it."""
-    with lock_as_read(request, find_own_report(request, key)) as report:
-        if "to" in request.POST:
-            passed = handovers.approve_and_pass(report=report, person_id=_read_person(request), by=request.by)
-            _show_passed(request, passed, undo="reports:return")
-        else:
-            actions.approve_report(report=report, by=request.by)
-            undo = reverse("reports:return", args=[key])
-            show_message(request, gettext("The report has been checked and can be signed."), undo=undo)
+    report = find_own_report(request, key)
+    if "to" in request.POST:
+        passed = handovers.approve_and_pass(report=report, person_id=_read_person(request), by=request.by)
+        _show_passed(request, passed, undo="reports:return")
+    else:
+        actions.approve_report(report=report, by=request.by)
+        undo = reverse("reports:return", args=[key])
+        show_message(request, gettext("The report has been checked and can be signed."), undo=undo)
     return see_other(report.get_absolute_url())
 
 
@@ -81,12 +78,12 @@ def report_return(request: PageRequest, key: UUID) -> HttpResponse:
 @page(SIGN, methods=("POST",))
 def draft_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Send back a report that the user was asked to check or sign. Leaders, who cannot write reports, may use this."""
-    with lock_as_read(request, find_own_report(request, key, SIGN)) as report:
-        if report.passed_to_id != request.account.person_id:
-            raise Refused(
-                N_("This report is not waiting for you."), N_("Open the page again."), code="reports.wrong-person"
-            )
-        actions.return_report(report=report, because=request.POST.get("because", ""), by=request.by)
+    report = find_own_report(request, key, SIGN)
+    if report.passed_to_id != request.account.person_id:
+        raise Refused(
+            N_("This report is not waiting for you."), N_("Open the page again."), code="reports.wrong-person"
+        )
+    actions.return_report(report=report, because=request.POST.get("because", ""), by=request.by)
     show_message(request, gettext("The report has been returned to draft."))
     return see_other(report.get_absolute_url())
 
@@ -97,8 +94,7 @@ def report_signature(request: PageRequest, key: UUID) -> HttpResponse:
     report = find_own_report(request, key, SIGN)
     if _has_unseen_changes(request, report):
         return _show_changes(request, report)
-    with lock_as_read(request, report) as report:
-        signed = handovers.sign_passed_report(report=report, signature=_read_signature(request), by=request.by)
+    signed = handovers.sign_passed_report(report=report, signature=_read_signature(request), by=request.by)
     show_message(request, gettext("Signed as %(number)s.") % {"number": signed.printed_number})
     return see_other(report.get_absolute_url())
 
@@ -110,10 +106,10 @@ def report_release(request: PageRequest, key: UUID) -> HttpResponse:
     if _has_unseen_changes(request, report):
         return _show_changes(request, report)
     form = IssueForm(request.POST)
-    with lock_as_read(request, find_own_report(request, key)) as report:
-        clean_form(form)
-        signature = _read_signature(request)
-        issued = handovers.release_report(report=report, audience=form.audience(), signature=signature, by=request.by)
+    report = find_own_report(request, key)
+    clean_form(form)
+    signature = _read_signature(request)
+    issued = handovers.release_report(report=report, audience=form.audience(), signature=signature, by=request.by)
     _show_issued(request, issued)
     return see_other(report.get_absolute_url())
 
@@ -149,20 +145,6 @@ def report_renumbering(request: PageRequest, key: UUID) -> HttpResponse:
     )
     show_message(request, message % {"number": corrected.printed_number})
     return see_other(corrected.get_absolute_url())
-
-
-@contextmanager
-def lock_as_read(request: PageRequest, report: Report) -> Iterator[Report]:
-    """Lock a report in a transaction, and refuse if it has changed since the user's page showed it."""
-    with transaction.atomic():
-        current = actions.lock_report(report)
-        if not current.signed and request.POST.get("version", "") not in ("", build_version(current)):
-            raise Refused(
-                N_("The report was changed after you opened it."),
-                N_("Read it again before you check or sign it."),
-                code="reports.changed",
-            )
-        yield current
 
 
 def _has_unseen_changes(request: PageRequest, report: Report) -> bool:

@@ -12,10 +12,8 @@ keys are shared:
   been passed on, but no inputs for signing that draft.
 """
 
-import json
 from dataclasses import dataclass
 from datetime import date
-from hashlib import sha256
 from heapq import nlargest
 from typing import Any
 from uuid import UUID
@@ -227,7 +225,6 @@ def _describe_report(
         "steps": [_step_context(step) for step in report.steps.all()],
         "resubmission": find_resubmission(report),
         "issued": _notice_counts(report),
-        "version": build_version(report),
         "is_elsewhere": report.passed_to_id not in (None, request.account.person_id),
         "head": _describe_letterhead(request, report, kind) if kind and not report.signed else None,
     }
@@ -279,11 +276,6 @@ def build_editing(sheet: dict[str, Any], form: WordingForm) -> dict[str, Any]:
     builder = EditorBuilder(sheet["report"], sheet["document"], sheet["numbers"])
     editor = builder.build({bound.name: bound.value() or "" for bound in form})
     return {"form": form, "editor": editor, "groups": labels.list_fields(DocumentSubject.OFFICE)}
-
-
-def build_version(report: Report) -> str:
-    """Return a hash of a report's content, which forms submit to prove that the user saw the current version."""
-    return sha256(json.dumps(report.content, sort_keys=True).encode()).hexdigest()
 
 
 def _build_warnings(

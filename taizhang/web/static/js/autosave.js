@@ -61,6 +61,7 @@ export function enhance(form) {
     const state = await send(form, mayGiveWay);
     draft.isSending = false;
     draft.hasFailed = state === "kept";
+    if (draft.hasFailed || listFiles(form).length) keep(key, form, draft.hasFailed);
     if (state === "kept" || state === "waiting") {
       draft.isChanged = true;
       draft.wait = Math.min(draft.wait * 2, LONGEST);
@@ -74,7 +75,7 @@ export function enhance(form) {
   }
 
   const changed = () => {
-    const isKept = keep(key, form);
+    const isKept = keep(key, form, draft.hasFailed || !navigator.onLine);
     schedule();
     if (SAFE.has(status?.dataset.state)) say(isKept ? "waiting" : "saving");
   };
@@ -155,9 +156,12 @@ function content(form) {
   return data;
 }
 
-function keep(key, form) {
+// A draft that may not have reached the server also names its page, to which start.js links.
+function keep(key, form, isUnsent = false) {
   const entries = [...content(form).entries()].filter(([name]) => !SKIPPED.has(name));
   const kept = { at: Date.now(), account: document.body.dataset.account, entries, files: listFiles(form) };
+  const title = document.querySelector("h1")?.textContent ?? document.title;
+  if (isUnsent) kept.page = { address: location.pathname + location.search, title };
   try {
     localStorage.setItem(key, JSON.stringify(kept));
     return true;

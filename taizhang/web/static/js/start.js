@@ -50,6 +50,16 @@ document.addEventListener("submit", (event) => {
   if (event.target.getAttribute("action") === "/accounts/logout/") forgetDrafts(() => true);
 });
 
+// The server cannot list a draft that was typed without a connection.
+const unsent = document.querySelector("[data-unsent-drafts]");
+for (const key of unsent ? Object.keys(localStorage) : []) {
+  const page = key.startsWith("draft:") && JSON.parse(localStorage.getItem(key)).page;
+  if (!page) continue;
+  const link = Object.assign(document.createElement("a"), { href: page.address, textContent: page.title });
+  unsent.querySelector(".tz-alert-body").appendChild(document.createElement("p")).append(link);
+  unsent.hidden = false;
+}
+
 // The second click of a double click would send the form again, and the answer to the first would never be seen.
 document.addEventListener("click", (event) => {
   if (event.detail > 1 && event.target.closest("form[method=post] button")) event.preventDefault();

@@ -2,15 +2,14 @@
   reason: These are the plan of the visit, and its cancellation itself.
 - references: [inspections.Conclusion.visit]
   reason: A concluded visit cannot be cancelled.
-- references:
-    - inspections.Observation.visit
-    - inspections.Picture.visit
-    - inspections.Recount.visit
-  open: A visit that is not concluded can be cancelled, whatever was recorded on it.
+- references: [inspections.Observation.visit, inspections.Picture.visit]
+  reason: They count only through the visit's conclusion or a finding, and either prevents the cancellation.
+- references: [inspections.Recount.visit]
+  declared: [inspections.visit-has-recounts]
 - references: [inspections.Recount.activity]
   reason: A recount says what was found about the record as it was reported, which a withdrawal must not erase.
 - references: [inspections.Finding.came_back_of]
-  open: A finding still counts as having come back after the earlier one is withdrawn.
+  declared: [findings.came-back]
 - references: [inspections.FindingObjection.finding]
   reason: An objection waits only while its finding names a false record, and withdraw_finding clears those.
 - references: [inspections.Letter.finding, inspections.Rectification.finding]

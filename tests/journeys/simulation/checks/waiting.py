@@ -107,10 +107,14 @@ def _follow(user: User, line: html.HtmlElement) -> None:
         forms = page.xpath(BUTTON_OF_OPEN_LINE)
         forms += [form for form in page.iter("form") if IDENTIFIER.sub("*", form.action or "") in DECISIONS]
     for form in forms[:1]:
-        pressed = {button.get("name"): button.get("value") for button in form.xpath("(.//button)[1][@name]")}
-        typed = DECISIONS.get(IDENTIFIER.sub("*", form.action), {})
         with rolled_back():
-            user.submit(form.action, **{name: value or "" for name, value in form.form_values()} | pressed | typed)
+            user.submit(form.action, **read_answer(form) | DECISIONS.get(IDENTIFIER.sub("*", form.action), {}))
+
+
+def read_answer(form: html.FormElement) -> dict[str, str]:
+    """Return what a form sends when its first button is pressed."""
+    pressed = {button.get("name"): button.get("value") for button in form.xpath("(.//button)[1][@name]")}
+    return {name: value or "" for name, value in form.form_values()} | pressed
 
 
 def _read(line: html.HtmlElement) -> str:

@@ -17,6 +17,7 @@ from taizhang.modules.dues.models import Assessment, Collection, Payment, Relief
 from tests.journeys.simulation.district import STREETS, District, NoSubject, load_organization
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.model import ONE_DAY, Member, Span, calculate_dues
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import write_csv
 
 INCOMES = (2468, 2998, 3001, 4753, 4999, 5001, 8333, 10001)  # Their dues are unlike any other number on a page.
@@ -117,8 +118,8 @@ def refund_credit(district):
 def withdraw_payment(district):
     payment = district.choose(Payment.objects.active())
     payments.withdraw_payment(payment=payment, by=district.secretary(payment.organization.code).by)
-    _note_withdrawn(district, [payment])
-    return _name_list(payment, "collections")
+    note_withdrawn(district, [payment])
+    return name_list(payment, "collections")
 
 
 @event(1)
@@ -126,8 +127,8 @@ def withdraw_collection(district):
     collection = district.choose(Collection.objects.active())
     rows = list(collection.payments.active())
     payments.withdraw_collection(collection=collection, by=district.secretary(collection.organization.code).by)
-    _note_withdrawn(district, rows)
-    return _name_list(collection, "collections")
+    note_withdrawn(district, rows)
+    return name_list(collection, "collections")
 
 
 @event(3, then="leave decide_relief withdraw_relief")
@@ -142,12 +143,13 @@ def request_relief(district):
 def decide_relief(district):
     relief = district.choose(Relief.objects.active().filter(state=State.WAITING))
     accept = district.random.random() < 0.8
-    district.office(relief.office.code).send(f"dues/relief/{relief.pk}/decision", accept=accept, answer="已研究")
     member = district.members[relief.person_id]
-    if accept:
-        member.reliefs[relief.pk] = Span(relief.first_month, relief.last_month)
+    with from_to_do_page(district.office(relief.office.code), relief.pk) as user:
+        user.send(f"dues/relief/{relief.pk}/decision", accept=accept, answer="已研究")
+        if accept:
+            member.reliefs[relief.pk] = Span(relief.first_month, relief.last_month)
     assert relief.first_month <= member.stays[-1].last, "Relief was decided for months after the membership."
-    return _name_list(relief, "reliefs")
+    return name_list(relief, "reliefs")
 
 
 @event(1)
@@ -155,7 +157,7 @@ def reopen_relief(district):
     relief = district.choose(Relief.objects.active().exclude(state=State.WAITING))
     reliefs.reopen_relief(relief=relief, by=district.office(relief.office.code).by)
     district.members[relief.person_id].reliefs.pop(relief.pk, None)
-    return _name_list(relief, "reliefs")
+    return name_list(relief, "reliefs")
 
 
 @event(1)
@@ -163,7 +165,7 @@ def withdraw_relief(district):
     relief = district.choose(Relief.objects.active())
     reliefs.withdraw_relief(relief=relief, by=district.secretary(relief.organization.code).by)
     district.members[relief.person_id].reliefs.pop(relief.pk, None)
-    return _name_list(relief, "reliefs")
+    return name_list(relief, "reliefs")
 
 
 @event(5, then="decide_remittance")
@@ -180,9 +182,10 @@ def remit_dues(district):
 def decide_remittance(district):
     row = district.choose(Remittance.objects.active().filter(state=State.WAITING))
     accept = district.random.random() < 0.7
-    district.office(row.receiver.code).send(f"dues/remittances/{row.pk}/decision", accept=accept, answer="已核对")
-    district.cash[row.receiver_id if accept else row.organization_id] += row.amount
-    return _name_list(row, "remittances", "" if accept else "已核对")
+    with from_to_do_page(district.office(row.receiver.code), row.pk) as user:
+        user.send(f"dues/remittances/{row.pk}/decision", accept=accept, answer="已核对")
+        district.cash[row.receiver_id if accept else row.organization_id] += row.amount
+    return name_list(row, "remittances", "" if accept else "已核对")
 
 
 @event(1.5)
@@ -194,7 +197,7 @@ def reopen_remittance(district):
     sender = district.branches.get(row.organization.code)
     if sender and sender not in district.open_branches:  # It cannot wait again, but can be taken over.
         district.cash[sender.pk] += row.amount
-    return _name_list(row, "remittances")
+    return name_list(row, "remittances")
 
 
 @event(1.5)
@@ -202,7 +205,7 @@ def withdraw_remittance(district):
     row = district.choose(Remittance.objects.active().filter(state=State.WAITING))
     remittances.withdraw_remittance(remittance=row, by=district.secretary(row.organization.code).by)
     district.cash[row.organization_id] += row.amount
-    return _name_list(row, "remittances")
+    return name_list(row, "remittances")
 
 
 @event(1)
@@ -221,11 +224,11 @@ def _note_paid(district: District, rows: Iterable[Payment]) -> None:
             district.members[payment.person_id].payments[payment.pk] = payment.amount
 
 
-def _note_withdrawn(district: District, rows: Iterable[Payment]) -> None:
+def note_withdrawn(district: District, rows: Iterable[Payment]) -> None:
     for payment in rows:
         district.cash[payment.organization_id] -= payment.amount
         district.members[payment.person_id].payments.pop(payment.pk, None)
 
 
-def _name_list(row: Collection | Payment | Relief | Remittance, name: str, because: str = "") -> Affected:
+def name_list(row: Collection | Payment | Relief | Remittance, name: str, because: str = "") -> Affected:
     return Affected(reverse(f"dues:{name}", args=[row.organization.code]), row.organization.code, because)

@@ -30,6 +30,7 @@ from taizhang.modules.experts import actions as experts
 from taizhang.modules.experts.models import Consultation, Expert
 from tests.journeys.simulation.district import LASTING_BRANCH, STREETS, TOP, load_organization
 from tests.journeys.simulation.events import Affected, event
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE
 from tests.support.factories import assignments, burden
 
@@ -98,7 +99,8 @@ def return_rectification(district):
 def accept_rectification(district):
     finding = district.choose(Finding.objects.filter(rectification__submission__state="submitted"))
     recheck_on = district.today + timedelta(days=30)
-    findings.accept_rectification(finding=finding, recheck_on=recheck_on, by=district.office().by)
+    with from_to_do_page(district.office(), finding.pk) as user:
+        findings.accept_rectification(finding=finding, recheck_on=recheck_on, by=user.by)
 
 
 @event(0.5)

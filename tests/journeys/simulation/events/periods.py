@@ -16,6 +16,7 @@ from taizhang.kernel.periods import Period, add_months
 from tests.journeys.simulation.checks.locks import note_lock, note_unlocking
 from tests.journeys.simulation.district import LASTING_BRANCH, TOP, District, NoSubject, load_organization
 from tests.journeys.simulation.events import Affected, event
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE, must_succeed
 from tests.support.factories import duties
 
@@ -91,8 +92,8 @@ def raise_objection(district):
 @event(0)
 def answer_objection(district):
     objection = district.choose(Objection.objects.waiting())
-    with must_succeed():
-        objections.answer_objection(objection=objection, upheld=False, answer="已核对", by=district.office().by)
+    with must_succeed(), from_to_do_page(district.office(), objection.pk) as user:
+        objections.answer_objection(objection=objection, upheld=False, answer="已核对", by=user.by)
 
 
 @event(3)
@@ -120,9 +121,9 @@ def propose_unlocking(district):
 @event(1, then="record_gathering lock_results")
 def confirm_unlocking(district):
     override = district.choose(Override.objects.waiting())
-    with must_succeed():
-        overrides.confirm_override(override=override, by=district.office(colleague=1).by)
-    note_unlocking(district, Period.parse(override.assessment.period))
+    with must_succeed(), from_to_do_page(district.office(colleague=1), override.pk) as user:
+        overrides.confirm_override(override=override, by=user.by)
+        note_unlocking(district, Period.parse(override.assessment.period))
     return Affected(f"/scores/?period={override.assessment.period}", LASTING_BRANCH)
 
 

@@ -15,6 +15,7 @@ from taizhang.domain.second_looks.actions import verdicts
 from tests.journeys.simulation.district import STREETS, District, NoSubject
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.model import list_hours
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE, must_succeed
 
 TOPICS = ("学习党章",)
@@ -55,8 +56,8 @@ def approve_records(district):
     if not waiting:
         raise NoSubject
     keys = [activity.submission_id for activity in waiting if activity != left]
-    with must_succeed():
-        reviews.approve_records(submission_ids=keys, by=district.office(street).by)
+    with must_succeed(), from_to_do_page(district.office(street), keys[0]) as user:
+        reviews.approve_records(submission_ids=keys, by=user.by)
 
 
 @event(1.5)
@@ -141,10 +142,9 @@ def explain_duty(district):
 @event(1)
 def answer_explanation(district):
     explanation = district.choose(Explanation.objects.waiting())
-    by = district.office(explanation.office.code).by
-    waivers.answer_explanations(
-        duties=[explanation.duty_id], words="已了解", noted=district.random.random() < 0.5, by=by
-    )
+    is_noted = district.random.random() < 0.5
+    with from_to_do_page(district.office(explanation.office.code), explanation.duty_id) as user:
+        waivers.answer_explanations(duties=[explanation.duty_id], words="已了解", noted=is_noted, by=user.by)
     return Affected(f"/duties/{explanation.duty_id}/", explanation.duty.organization.code)
 
 

@@ -11,6 +11,7 @@ from taizhang.modules.surveys import actions as survey_actions
 from taizhang.modules.surveys.models import Survey
 from tests.journeys.simulation.district import NoSubject, load_organization
 from tests.journeys.simulation.events import Affected, event
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE
 from tests.support.factories import surveys
 from tests.support.factories.elections import Meeting
@@ -43,8 +44,9 @@ def hold_election(district):
 @event(2, then="revoke_election fill_vacancies")
 def confirm_election(district):
     election = district.choose(Election.objects.filter(activity__submission__state="submitted"))
-    district.office(election.organization.code).decide(f"elections/{election.pk}/confirmation")
-    district.note_correction(election.held_on)
+    with from_to_do_page(district.office(election.organization.code), election.pk) as user:
+        user.decide(f"elections/{election.pk}/confirmation")
+        district.note_correction(election.held_on)
 
 
 @event(0.5, then="return_election fill_vacancies")

@@ -10,6 +10,7 @@ from django.utils.timezone import localdate
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import lock_series, next_serial
+from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.authority import Authority
@@ -30,6 +31,7 @@ from taizhang.domain.inspections.findings.responsible_office import (
     require_future_due_date,
     withdraw_requests,
 )
+from taizhang.domain.inspections.findings.resubmissions import RETURN
 from taizhang.domain.inspections.findings.withdrawal import find_withdrawal_obstacle
 from taizhang.domain.inspections.models import (
     CameToLight,
@@ -293,18 +295,18 @@ def return_rectification(*, finding: Finding, because: str, due_on: date | None 
     """
     finding = lock_finding(finding, FindingState.HANDED_IN)
     rectification = finding.rectification
+    before = rectification.due_on
     submitted_on = localdate(rectification.submission.submitted_at) if rectification.submission else by.on
-    deadline = find_correction_deadline(rectification.due_on, submitted_on, by.on)
+    deadline = find_correction_deadline(before, submitted_on, by.on)
     if due_on:
-        deadline = max(deadline, require_future_due_date(max(due_on, rectification.due_on), by.on))
-    if deadline > rectification.due_on:
+        deadline = max(deadline, require_future_due_date(max(due_on, before), by.on))
+    if deadline > before:
         _set_deadline(finding, deadline, by)
     move_submission(finding, Move.RETURN, by, because)
     withdraw_requests(finding)
     notify_organization(finding, Kind.FINDING_RETURNED, by, because=because.strip())
-    note(
-        build_finding_note("findings.return", finding, by, because=because.strip(), due_on=finding.rectification.due_on)
-    )
+    extension = {"before": before} if deadline > before else {}
+    note(build_finding_note(RETURN, finding, by, because=because.strip(), **extension, due_on=rectification.due_on))
     return finding
 
 
@@ -312,7 +314,7 @@ def return_rectification(*, finding: Finding, because: str, due_on: date | None 
 def undo_decision(*, finding: Finding, because: str = "", by: Actor) -> Finding:
     """Undo the acceptance or return of a rectification, so that it awaits a decision again.
 
-    Undoing an acceptance needs a reason.
+    Undoing an acceptance needs a reason. Undoing a return also takes back the time that the return gave.
     """
     finding = lock_finding(finding, FindingState.CLOSED, FindingState.RETURNED)
     rectification = finding.rectification
@@ -327,7 +329,9 @@ def undo_decision(*, finding: Finding, because: str = "", by: Actor) -> Finding:
     rectification.accepted_by_id = None
     rectification.accepted_words = ""
     rectification.recheck_on = None
-    rectification.save(update_fields=["accepted_by_id", "accepted_words", "recheck_on"])
+    if not accepted:
+        rectification.due_on = _find_deadline_before_return(finding)
+    rectification.save(update_fields=["accepted_by_id", "accepted_words", "recheck_on", "due_on"])
     withdraw_notices(kind=Kind.FINDING_ACCEPTED if accepted else Kind.FINDING_RETURNED, about_ids=[finding.pk])
     if accepted:
         notify_organization(finding, Kind.APPROVAL_REVOKED, by, because=because.strip())
@@ -352,6 +356,14 @@ def extend_deadline(*, finding: Finding, due_on: date, because: str, by: Actor) 
     _set_deadline(finding, due_on, by)
     note(build_finding_note("findings.give-time", finding, by, before=before, due_on=due_on, because=because))
     return finding
+
+
+def _find_deadline_before_return(finding: Finding) -> date:
+    """Return the deadline without the last return's extension. One that was extended again since then stays."""
+    due_on: date = finding.rectification.due_on
+    details = AuditEntry.objects.about(finding.pk).filter(verb=RETURN).values_list("details", flat=True).last() or {}
+    is_from_return = "before" in details and details["due_on"] == due_on.isoformat()
+    return date.fromisoformat(details["before"]) if is_from_return else due_on
 
 
 def _set_deadline(finding: Finding, due_on: date, by: Actor) -> None:

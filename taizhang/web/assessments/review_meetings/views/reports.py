@@ -1,5 +1,6 @@
 """Add, write and comment on the reports of a review meeting."""
 
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -43,6 +44,7 @@ from taizhang.web.ui.editing import Edit, edits, merge_form, render_conflicts
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.merging import Value, build_data
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.seen import read_seen
 from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 STATES = {
@@ -130,8 +132,10 @@ def commenting(request: PageRequest, key: UUID) -> HttpResponse:
     review_report = find_held_report(request, key)
     edit = _edit_comment(request, review_report)
     if edit.conflicts:
+        request.knows_changes = True
         return render_conflicts(request, edit)
-    comment_on_report(report=review_report, words=edit.data.get("words", ""), by=request.by)
+    by = replace(request.by, seen=read_seen(request))  # The merge covers the comment, but not the report's text.
+    comment_on_report(report=review_report, words=edit.data.get("words", ""), by=by)
     show_message(request, gettext("The comment has been saved."))
     return see_other(reverse("reviewing:report", args=[key]))
 

@@ -1,0 +1,34 @@
+"""What cannot be, whatever the product or the model calculates. No law repeats a rule of the product."""
+
+from django.db.models import Count
+
+from taizhang.domain.orgs.models import Organization
+from taizhang.modules.appraisal.models import AppraisalLine
+from taizhang.modules.elections.models import Election
+from taizhang.modules.learning.models import SessionAttendance
+from tests.journeys.simulation.checks import Problems
+from tests.journeys.simulation.district import District
+from tests.support.dependants import list_stored_faults
+
+
+def check_laws(district: District) -> Problems:
+    for key, amount in district.cash.items():
+        if amount < 0:
+            yield "negative cash", f"{Organization.objects.get(pk=key).code} holds {amount}."
+
+    grades = AppraisalLine.objects.exclude(appraisal__announced_at=None).exclude(grade="")
+    yearly = grades.order_by().values("person", "appraisal__organization", "appraisal__year").annotate(n=Count("pk"))
+    for row in yearly.filter(n__gt=1):
+        yield "grades a year", str(row)
+    for line in grades.filter(appraisal__activity__submission__state="withdrawn"):
+        yield "grade without a meeting", str(line)
+
+    for election in Election.objects.exclude(confirmed_on=None).exclude(activity__submission__state="approved"):
+        yield "posts without an approved meeting", str(election)
+    for row in SessionAttendance.objects.exclude(session__course__entry__removed_at=None):
+        yield "hours without a course", str(row)
+
+
+def check_dependants(_district: District) -> Problems:
+    """The product's own queries find nothing that is built on what no longer holds."""
+    yield from ((code, str(rows)) for code, rows in list_stored_faults().items())

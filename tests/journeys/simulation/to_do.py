@@ -1,0 +1,39 @@
+"""Require that a user finds the work which an event does on their to-do page."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from uuid import UUID
+
+from django.test import RequestFactory
+
+from taizhang.core.cache import request_cache
+from taizhang.domain.access.models import Account
+from taizhang.web.home.inbox import read_inbox
+from taizhang.web.inbox.rows import split_page
+from taizhang.web.ui.desk import desks
+from taizhang.web.ui.pages import Gate, prepare_request
+from tests.journeys.simulation.users import User
+
+ALL_LINES = slice(0, 10_000)
+
+
+@contextmanager
+def from_to_do_page(user: User, subject: UUID) -> Iterator[User]:
+    """If the block's decision succeeds, its subject must have had one line before, and none afterwards."""
+    before = count_lines(user, subject)
+    yield user
+    after = count_lines(user, subject)
+    assert (before, after) == (1, 0), f"{user.account} had {before} lines for {subject}, and has {after} afterwards."
+
+
+@request_cache()
+def count_lines(user: User, subject: UUID) -> int:
+    """Count the lines of a user's own work that lead to a row, or decide on it."""
+    sent = RequestFactory().get("/inbox/")
+    sent.user = Account.objects.get(pk=user.account.pk)
+    request = prepare_request(sent, Gate())
+    count = 0
+    for line in split_page(request, read_inbox(request, desks(request)).work, ALL_LINES):
+        decision = line.decide(request) if line.decide else None
+        count += str(subject) in f"{line.url} {line.action_url} {line.about} {decision and decision.form}"
+    return count
