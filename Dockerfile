@@ -1,5 +1,5 @@
 # Serves the demo, or with "serve --empty" a real district. See docs/operating/container.md.
-ARG BASE_IMAGE=debian:12-slim
+ARG BASE_IMAGE=python:3.14-slim-bookworm
 FROM ${BASE_IMAGE}
 
 # The http:// address of a mirror that holds the folders debian and debian-security.
@@ -13,7 +13,7 @@ RUN mkdir -p /etc/postgresql-common/createcluster.d \
     && echo "create_main_cluster = false" > /etc/postgresql-common/createcluster.d/taizhang.conf \
     && apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-        ca-certificates fonts-noto-cjk postgresql python3-venv tini \
+        ca-certificates fonts-noto-cjk postgresql tini \
     && rm -rf /var/lib/apt/lists/*
 
 # pip reads this from the environment, and uses its own index without it.

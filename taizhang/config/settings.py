@@ -222,12 +222,16 @@ X_FRAME_OPTIONS = "DENY"
 SITE_URL = os.environ.get("TAIZHANG_URL", "").rstrip("/")  # The base address of links in messages.
 # The base address on sign-in slips and in QR codes for phones.
 PHONE_URL = os.environ.get("TAIZHANG_PHONE_URL", "").rstrip("/")
-EMAIL_HOST = os.environ.get("TAIZHANG_EMAIL_HOST", "")  # If empty, no e-mail is sent.
-EMAIL_PORT = environment.email_port()
-EMAIL_HOST_USER = os.environ.get("TAIZHANG_EMAIL_USER", "")
-EMAIL_HOST_PASSWORD = os.environ.get("TAIZHANG_EMAIL_PASSWORD", "")
-EMAIL_USE_TLS = environment.email_tls() == "starttls"
-EMAIL_USE_SSL = environment.email_tls() == "ssl"
+MAIL_SERVER = {
+    "host": os.environ.get("TAIZHANG_EMAIL_HOST", ""),
+    "port": environment.email_port(),
+    "username": os.environ.get("TAIZHANG_EMAIL_USER", ""),
+    "password": os.environ.get("TAIZHANG_EMAIL_PASSWORD", ""),
+    "use_tls": environment.email_tls() == "starttls",
+    "use_ssl": environment.email_tls() == "ssl",
+    "timeout": 10,  # seconds
+}
+MAILERS = {"default": {"OPTIONS": MAIL_SERVER}} if MAIL_SERVER["host"] else {}  # Without a host, no e-mail is sent.
 DEFAULT_FROM_EMAIL = os.environ.get("TAIZHANG_EMAIL_FROM", "taizhang@localhost")
 WEBHOOK_PRIVATE = environment.is_on("TAIZHANG_WEBHOOK_PRIVATE")  # Whether webhooks may point into the private network.
 

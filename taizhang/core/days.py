@@ -43,10 +43,7 @@ class LockedDay(date):
         return LockedDay, self._parts
 
     def replace(self, *args: Any, **parts: Any) -> Any:
-        """Return a plain `date` with the given parts replaced.
-
-        Before Python 3.13, `date.replace` bypasses `__new__`.
-        """
+        """Return a plain `date` with the given parts replaced, because another day has no cutoff."""
         return date(self.year, self.month, self.day).replace(*args, **parts)
 
     @property

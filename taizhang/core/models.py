@@ -54,7 +54,7 @@ class AppendOnlyQuerySet(models.QuerySet[M]):
     def _raw_delete(self, using: str | None) -> int:
         """Refuse the deletion, because the table is append-only.
 
-        Django 5.2 deletes through this private method and has no public hook for it. The test in
+        Django deletes through this private method and has no public hook for it. The test in
         tests/everywhere/refusals/test_append_only.py also calls Django's own method, and fails if that is removed.
         """
         refuse_change()

@@ -40,8 +40,8 @@ PO = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n\nmsgid "Le
 
 
 def test_an_old_python():
-    told(machine.check_python((3, 9, 2)), "3.9.2", "3.11")
-    told(machine.check_python((3, 11, 0)), "3.11.0", state=State.WELL)
+    told(machine.check_python((3, 9, 2)), "3.9.2", "3.14")
+    told(machine.check_python((3, 14, 0)), "3.14.0", state=State.WELL)
 
 
 def test_a_library_without_the_ciphers_of_protected_values():

@@ -26,17 +26,17 @@ def test_postgresql_14_is_enough() -> None:
 
 
 def test_the_doctor_warns_of_a_version_from_the_day_after_its_last_release() -> None:
-    assert list(check_end_of_life(14, date(2026, 11, 12))) == []
+    assert list(check_end_of_life(15, date(2027, 11, 11))) == []
     assert list(check_end_of_life(99, date(2040, 1, 1))) == []
-    [remark] = check_end_of_life(14, date(2026, 11, 13))
+    [remark] = check_end_of_life(15, date(2027, 11, 12))
     assert remark.state is State.NOTE
-    assert remark.translate("zh-hans")[0] == "PostgreSQL 14 自 2026-11-12 起不再提供安全更新。"
+    assert remark.translate("zh-hans")[0] == "PostgreSQL 15 自 2027-11-11 起不再提供安全更新。"
 
 
 @pytest.mark.parametrize(
     ("change", "words"),
     [
-        ({"major": 13}, ["PostgreSQL 13", "PostgreSQL 14 或更高"]),
+        ({"major": 14}, ["PostgreSQL 14", "PostgreSQL 15 或更高"]),
         ({"extensions": ["pg_trgm"]}, ["btree_gist", "contrib"]),
         ({"encoding": "EUC_CN"}, ["EUC_CN", "ENCODING 'UTF8'"]),
         ({"character_locale": "POSIX"}, ["LOCALE 'C.UTF-8'"]),

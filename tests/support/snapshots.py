@@ -93,7 +93,7 @@ def _find_base() -> Base | None:
     outermost = next(iter(connection.atomic_blocks), None)
     if _base and _base.outermost is outermost:
         return _base
-    return None if _list_filled(MAIN_TABLES) else Base((), transaction.savepoint(), outermost)
+    return None if _list_filled(MAIN_TABLES) else Base((), transaction.savepoint_create(), outermost)
 
 
 def _forget_base(execute: Callable[..., Any], sql: Any, *arguments: Any) -> Any:

@@ -14,7 +14,7 @@ from tools.bundle.commands import BuildError, run
 from tools.bundle.components import Component, list_files
 
 GLIBC = "2.28"
-PYTHON = "3.12"
+PYTHON = "3.14"
 PACKAGES = (f"python={PYTHON}", "postgresql=18", "libstdcxx", "keyutils", "libxcrypt1", "ca-certificates", "tzdata")
 STANDARD_LIBRARY = Path("lib", f"python{PYTHON}")
 # The programs find their libraries and data relative to themselves. Their few absolute paths get this prefix instead
@@ -41,7 +41,7 @@ UNUSED = (
     ),
     *("lib/*.a", "lib/cmake", "lib/pkgconfig", "lib/pgxs", "lib/bitcode", "lib/libpython*"),
     *("lib/libtcl*", "lib/libtk*", "lib/tcl*", "lib/tk*", "lib/itcl*", "lib/tdbc*", "lib/thread*", "lib/sqlite3*"),
-    *(f"{STANDARD_LIBRARY}/{name}" for name in ("config-*", "idlelib", "lib2to3", "test", "tkinter")),
+    *(f"{STANDARD_LIBRARY}/{name}" for name in ("config-*", "idlelib", "test", "tkinter")),
     *(f"{STANDARD_LIBRARY}/{name}" for name in ("turtle*", "lib-dynload/_tkinter*", "site-packages/*")),
     "**/__pycache__",
 )

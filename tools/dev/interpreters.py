@@ -12,11 +12,10 @@ from tools.dev import conda, processes
 from tools.dev.messages import N_, translate
 from tools.dev.system import APT_FAMILIES, Program
 
-OLDEST = (3, 11)
-NEWEST = (3, 14)
-PREFERRED = "3.12"  # The bundle ships this version.
+VERSION = (processes.ROOT / ".python-version").read_text().strip()
+VERSION_INFO = tuple(map(int, VERSION.split(".")))
 SYSTEM_PYTHON = Path("/usr/bin/python3")
-VERSION_CHECK = f"import sys; sys.exit(not {OLDEST} <= sys.version_info[:2] <= {NEWEST})"
+VERSION_CHECK = f"import sys; sys.exit(sys.version_info[:2] != {VERSION_INFO})"
 WITHOUT_ROOT = N_("Without root: install micromamba, mamba or conda. ./dev then gets Python and PostgreSQL by itself.")
 
 
@@ -25,18 +24,17 @@ def describe_python() -> Program:
 
     Debian and Ubuntu package only one version, and its venv module separately.
     """
-    packages = {"fedora": f"python{PREFERRED}", "suse": "python" + PREFERRED.replace(".", "")}
+    packages = {"fedora": f"python{VERSION}", "suse": "python" + VERSION.replace(".", "")}
     if not processes.capture([SYSTEM_PYTHON, "-c", VERSION_CHECK]).returncode:
         packages.update(dict.fromkeys(APT_FAMILIES, "python3-venv"))
-    oldest, newest = (".".join(map(str, version)) for version in (OLDEST, NEWEST))
-    name = translate("Python {oldest} to {newest} with venv", oldest=oldest, newest=newest)
+    name = translate("Python {version} with venv", version=VERSION)
     return Program(name, lambda: bool(conda.find_client() or find_python()), packages, [WITHOUT_ROOT])
 
 
 def get_python() -> "Path | None":
     """Return the path of a supported Python, installing one with conda if needed. Return None if that fails."""
     python = find_python()
-    if python is None and conda.install(_locate_own_folder(), "python", PREFERRED):
+    if python is None and conda.install(_locate_own_folder(), "python", VERSION):
         return find_python()
     return python
 
@@ -47,7 +45,7 @@ def find_python() -> "Path | None":
     The running interpreter is preferred. If it was compiled without optimisation, the system's Python is used instead,
     provided that it is supported.
     """
-    if not (OLDEST <= sys.version_info[:2] <= NEWEST and importlib.util.find_spec("ensurepip")):
+    if not (sys.version_info[:2] == VERSION_INFO and importlib.util.find_spec("ensurepip")):
         return next(filter(_fits, _list_installed()), None)
     if not _is_optimised() and _fits(SYSTEM_PYTHON):
         return SYSTEM_PYTHON
@@ -66,8 +64,8 @@ def _fits(python: Path) -> bool:
 
 def _list_installed() -> "Iterator[Path]":
     yield SYSTEM_PYTHON
-    names = (f"python3.{minor}" for minor in range(NEWEST[1], OLDEST[1] - 1, -1))
-    yield from map(Path, filter(None, map(shutil.which, names)))
+    folders = os.get_exec_path()  # The first may be the shim of a version manager, which does not start.
+    yield from map(Path, filter(None, (shutil.which(f"python{VERSION}", path=folder) for folder in folders)))
     yield _locate_own_folder() / "bin" / "python"
 
 

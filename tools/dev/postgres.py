@@ -10,7 +10,7 @@ from tools.dev.interpreters import WITHOUT_ROOT
 from tools.dev.messages import N_, Stop, translate
 from tools.dev.processes import BIN, VENV
 
-OLDEST = 14
+OLDEST = 15
 NEWEST = 18  # The bundle ships this version, so the tests run on it.
 SYSTEM = Path("/usr")
 # The product searches the same folders.

@@ -63,4 +63,4 @@ def _print_usage() -> None:
         print(f"  ./dev {syntax:<26} {translate(description)}")
     print()
     say("The data folder is ./var, or TAIZHANG_HOME.")
-    say("TAIZHANG_DATABASE_URL uses your own PostgreSQL (14 or later), and TAIZHANG_PG_BIN your own binaries.")
+    say("TAIZHANG_DATABASE_URL uses your own PostgreSQL (15 or later), and TAIZHANG_PG_BIN your own binaries.")

@@ -1,6 +1,6 @@
 """Send lines to a syslog receiver through a local socket, UDP or TCP. Needs no Django.
 
-The standard library's SysLogHandler is not used because it hides failures and, in Python 3.11, has no time limit.
+The standard library's SysLogHandler is not used because it hides failures.
 """
 
 import errno

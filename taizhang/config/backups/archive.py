@@ -145,5 +145,5 @@ def make_folders(folder: Path) -> None:
 
 
 def _forget_members(tar: Any) -> None:
-    """Clear the tar file's list of members to keep memory constant. Before Python 3.13 it remembers them all."""
+    """Clear the tar file's list of members to keep memory constant."""
     tar.members.clear()

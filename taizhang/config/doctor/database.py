@@ -19,7 +19,7 @@ HAS_TABLES = "SELECT count(*) FROM pg_tables WHERE schemaname = %s"
 CHANGES = ("UPDATE", "DELETE", "TRUNCATE")
 LOOPBACK = ("127.0.0.1", "::1", "localhost")
 PORTABLE_LOCALES = ("c.utf-8", "c.utf8", "c", "posix")  # These locales sort by code point on every system.
-# The row is read as JSON, because PostgreSQL 14 has no columns for the provider and its version.
+# The row is read as JSON, because the columns of pg_database differ between versions.
 LOCALE = "SELECT quote_ident(datname), to_jsonb(pg_database) FROM pg_database WHERE datname = current_database()"
 CURRENT_VERSION = "SELECT pg_database_collation_actual_version(oid) FROM pg_database WHERE datname = current_database()"
 PROVIDERS = {"i": "ICU", "b": "C.UTF-8"}
@@ -165,7 +165,7 @@ def check_rights(connection: Connection, tables: Iterable[str]) -> Remark:
 
 
 def check_schema_rights(connection: Connection) -> Iterator[Remark]:
-    """Report a schema in which every role can create objects, as PostgreSQL 14 allows in “public” by default."""
+    """Report a schema in which every role can create objects, as in a database that came from PostgreSQL 14."""
     if schema := fetch_value(connection, EVERYBODY_CREATES, [schema_name()]):
         yield notice(
             DATABASE,

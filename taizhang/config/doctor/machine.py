@@ -23,7 +23,7 @@ from taizhang.kernel.bundle import find_bundle
 from taizhang.kernel.errors import N_
 from taizhang.kernel.system.paths import is_present
 
-OLDEST = (3, 11)
+OLDEST = (3, 14)
 GIGABYTE = 1_000_000_000
 LEAST_FREE = 2 * GIGABYTE
 DRIFT = timedelta(seconds=5)
@@ -51,7 +51,7 @@ def check_python(version: tuple[int, ...] = tuple(sys.version_info[:3])) -> Rema
         return failed(
             MACHINE,
             N_("Python is {version}."),
-            N_("Reinstall Taizhang with Python 3.11 or later."),
+            N_("Reinstall Taizhang with Python 3.14 or later."),
             version=version_text,
         )
     return passed(MACHINE, N_("Python is {version}."), version=version_text)

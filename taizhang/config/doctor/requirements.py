@@ -21,7 +21,6 @@ FEATURES = """
 """
 # The day of the last release of each version, from PostgreSQL's page “Versioning Policy”.
 END_OF_LIFE = {
-    14: date(2026, 11, 12),
     15: date(2027, 11, 11),
     16: date(2028, 11, 9),
     17: date(2029, 11, 8),

@@ -15,7 +15,7 @@ from taizhang.config.messages import InstallationError, format_message
 from taizhang.kernel.bundle import MARK, find_bundle
 from taizhang.kernel.errors import N_
 
-OLDEST_POSTGRES = 14
+OLDEST_POSTGRES = 15
 SYSTEM = Path("/usr")
 # The packages of Debian, of the PostgreSQL project for Red Hat, and of SUSE put the server outside the PATH.
 SYSTEM_FOLDERS = ("lib/postgresql/*/bin", "pgsql-*/bin", "lib/postgresql[0-9]*/bin")
@@ -59,11 +59,12 @@ def find_binaries(major: int | None = None) -> Binaries:
     """Find the PostgreSQL server programs of version `major`, or raise `NoBinaries`.
 
     If `major` is None, use the programs in TAIZHANG_PG_BIN, or else the first supported version that is installed.
+    `major` may be an unsupported version, from which a database is to be moved.
     """
     chosen = os.environ.get("TAIZHANG_PG_BIN")
     for folder in [Path(chosen)] if chosen and not major else _list_folders("postgres"):
         version = _read_version(folder / "postgres") if (folder / "initdb").exists() else 0
-        if version >= OLDEST_POSTGRES and major in {None, version}:
+        if version == major if major else version >= OLDEST_POSTGRES:
             return Binaries(folder.absolute(), version)
     if major:
         problem = N_("The data folder was made by PostgreSQL {version}, which is not installed.")

@@ -62,8 +62,6 @@ NOT_DURABLE = (
     # A temporary server does not grow with the machine, because dropping a database scans all buffers.
     *("max_connections=100", "shared_buffers=256MB"),
 )
-# These are the defaults since PostgreSQL 15. In 14, every role may create tables in the schema.
-CLOSE_PUBLIC_SCHEMA = "ALTER SCHEMA public OWNER TO pg_database_owner; REVOKE CREATE ON SCHEMA public FROM PUBLIC"
 BUILTIN_LOCALE_SINCE = 17  # The first version that can sort without the system's locales.
 
 
@@ -296,8 +294,6 @@ class PostgresServer:
                 if not connection.execute("SELECT 1 FROM pg_roles WHERE rolname = %s", [role]).fetchone():
                     connection.execute(sql.SQL("CREATE ROLE {} " + rights).format(sql.Identifier(role)))
             if not connection.execute("SELECT 1 FROM pg_database WHERE datname = %s", [DATABASE]).fetchone():
-                with psycopg.connect(self.dsn(SUPERUSER, "template1")) as template:
-                    template.execute(CLOSE_PUBLIC_SCHEMA)
                 names = sql.Identifier(DATABASE), sql.Identifier(OWNER_ROLE)
                 connection.execute(sql.SQL("CREATE DATABASE {} OWNER {}").format(*names))
 

@@ -10,8 +10,8 @@ from typing import Any, NoReturn
 
 from django.db.models import BooleanField, F, Func, Model, Q
 
-OUTER_COLUMN = re.compile(r'"\w+"\."\w+"')  # Django quotes the names of tables, but not the aliases of subqueries.
-INNER_ALIAS = re.compile(r"\b[T-Z]\d+\b")
+INNER_ALIAS = re.compile(r'(?<=")[T-Z]\d+(?=")')
+OUTER_COLUMN = re.compile(r'"[a-z]\w*"\."\w+"')  # The aliases of subqueries begin with a capital letter.
 
 
 class WrittenCondition(Func):

@@ -159,7 +159,7 @@ def _counted(duties: DutyQuerySet, offices: Keys | QuerySet[Any, Any], on: date)
             false_records=Count("pk", filter=judged(on, JudgementKind.FALSE)),
         )
     )
-    return rows.union(*(_left(late, offices, count) for late, count in _late(on)), all=True)
+    return rows.union(*(_left(late, offices, count) for late, count in _late(on)), all=True).order_by()
 
 
 def _late(on: date) -> tuple[tuple[QuerySet[Any], Count], ...]:

@@ -202,7 +202,7 @@ def load_monthly_seconds(wanted: QuerySet[Any, UUID] | Collection[UUID], on: dat
     assigned = Recipient.objects.charged(on.replace(day=1), on).filter(duty__organization__in=wanted)
     estimates = waiting.values_list("organization_id").annotate(sum=Sum("sending__seconds_each"))
     more = assigned.values_list("duty__organization").annotate(sum=Sum("assignment__seconds_each"))
-    for key, seconds in estimates.union(more, all=True):
+    for key, seconds in estimates.union(more, all=True).order_by():
         total[key] = total.get(key, 0) + seconds
     return total
 

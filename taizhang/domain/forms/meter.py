@@ -94,7 +94,7 @@ def measure_month(month: Period, organizations: Iterable[UUID] | None = None) ->
     )
     assigned = Recipient.objects.charged(month.first, month.last).alias(organization_id=F("duty__organization"))
     sums = assigned.filter(chosen).values_list("duty__organization").annotate(c=Count("pk"), s=Sum(_ASSIGNED))
-    for key, count, seconds in answers.annotate(c=Count("pk"), s=Value(0)).union(sums, all=True):
+    for key, count, seconds in answers.annotate(c=Count("pk"), s=Value(0)).union(sums, all=True).order_by():
         burdens[key] |= {"assignments": count, "assigned": seconds} if seconds else {"forms": count}
     read = Addressee.objects.filter(
         chosen, circular__people__gt=0, **filter_sent_in_month(month, "circular__sent_at")
@@ -116,7 +116,7 @@ def measure_trend(organization_id: UUID, month: Period, count: int = 6) -> dict[
     read = read.filter(circular__sent_at__date__range=(first, last))
     seconds_by_month = dict.fromkeys(months, 0)
     assigned = Recipient.objects.charged(first, last).filter(duty__organization=organization_id)
-    worked = rows.values_list("month", "seconds").union(assigned.values_list("duty__first_on", _ASSIGNED), all=True)
+    worked = rows.values_list("month", "seconds").union(assigned.values_list("duty__first_on", _ASSIGNED), all=True).order_by()
     for day, seconds in [*worked, *read.values_list("circular__sent_at__date", _READING)]:
         seconds_by_month[Period.containing(day, PeriodKind.MONTH)] += seconds
     return seconds_by_month

@@ -123,7 +123,7 @@ class Calculation:
             self._plan(term, days).selections[PART].select().values_list(Value(position))[:1]
             for position, days in enumerate(periods)
         )
-        positions = {position for (position,) in (first.union(*others, all=True) if others else first)}
+        positions = {position for (position,) in (first.union(*others, all=True).order_by() if others else first)}
         return [days for position, days in enumerate(periods) if position in positions]
 
     def call_once(self, find_start: Callable[[], date]) -> date:

@@ -63,7 +63,7 @@ def select_groups(grouping: Grouping, detail: PlaceDetail) -> QuerySet[Any, Any]
         groups = grouping.select_rows(source).values(*coarse_columns, **keys).annotate(**values)
         queries.append(groups.values_list(*keys, *values))
     first, *others = queries
-    return first.union(*others, all=True) if others else first
+    return first.union(*others, all=True).order_by() if others else first
 
 
 def _list_coarse_columns(grouping: Grouping, source: SubjectRows, detail: PlaceDetail) -> list[str]:

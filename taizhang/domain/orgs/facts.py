@@ -115,7 +115,7 @@ def _build_facts(
 def _select_facts_of_days(keys: Sequence[UUID] | None, days: Sequence[date]) -> QuerySet[Any, Any]:
     chosen = Q() if keys is None else Q(organization_id__in=keys)
     first, *others = (rows for day in days for rows in _select_facts(chosen, day))
-    return first.union(*others, all=True)
+    return first.union(*others, all=True).order_by()
 
 
 def _select_facts(chosen: Q, on: date) -> Iterator[QuerySet[Any, Any]]:

@@ -106,7 +106,7 @@ def _load_members(written: Collection[UUID], earlier_members: set[UUID], added_p
         rows = rows.filter(~Q(person__in=bind_keys(added_people)) | has_entry | IS_FLOATING)
     earlier = Person.objects.filter(pk__in=bind_keys(earlier_members)).order_by().values("pk")
     members = defaultdict[UUID, list[Membership]](list, {key: [] for key in earlier_members})
-    memberships = Membership.objects.filter(person__in=rows.values("person").union(earlier))
+    memberships = Membership.objects.filter(person__in=rows.values("person").union(earlier).order_by())
     for row in memberships.annotate(is_floating=IS_FLOATING).order_by("starts_on"):
         members[row.person_id].append(row)
     return dict(members)

@@ -380,7 +380,7 @@ def _select_exemptions(ids: Keys, first: date, last: date) -> Any:
     exempt = Exemption.objects.between(first, last).filter(whose)
     away = PastAbsence.objects.between(first, last).filter(whose).annotate(ground=F("kind"))
     columns = ("person_id", "starts_on", "ends_on", "ground")
-    return exempt.values(*columns).union(away.values(*columns), all=True)
+    return exempt.values(*columns).union(away.values(*columns), all=True).order_by()
 
 
 def _select_places(ids: Keys, first: date, last: date) -> QuerySet[Any, Any]:

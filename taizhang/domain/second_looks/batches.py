@@ -300,7 +300,7 @@ def _list_changes(import_id: UUID | None) -> list[tuple[UUID, UUID, date]]:
     corrections: QuerySet[Any, Any] = find_unjudged_listed_corrections().filter(of_import).order_by()
     withdrawals: QuerySet[Any, Any] = find_unjudged_listed_withdrawals().filter(of_import).order_by()
     corrected = corrections.values_list("list_id", "activity__organization", "activity__held_on")
-    return list(corrected.union(withdrawals.values_list("list_id", "organization", "held_on"), all=True))
+    return list(corrected.union(withdrawals.values_list("list_id", "organization", "held_on"), all=True).order_by())
 
 
 def _group_records(records: ActivityQuerySet, changing_ids: Collection[UUID]) -> Iterable[ImportBatch]:

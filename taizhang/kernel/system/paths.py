@@ -6,7 +6,7 @@ from pathlib import Path
 def is_present(path: Path) -> bool:
     """Check whether a path exists; raise the error if its folder is closed to this account or its disk fails.
 
-    Since Python 3.14, `Path.exists` returns False in these cases, so keys or data would be taken for missing.
+    `Path.exists` returns False in these cases, so keys or data would be taken for missing.
     """
     try:
         path.stat()

@@ -204,7 +204,7 @@ class YearLedger:
             person_sums[payment.organization_id] = person_sums.get(payment.organization_id, Sums()) + reversal
         last_day = min(self.year.last, self.on)
         memberships = Membership.objects.between(self.year.first, last_day).filter(organization__in=places)
-        people = memberships.values("person").union(Person.objects.filter(pk__in=list(sums)).order_by().values("pk"))
+        people = memberships.values("person").union(Person.objects.filter(pk__in=list(sums)).order_by().values("pk")).order_by()
         lines = defaultdict[UUID, list[LedgerLine]](list)
         until = last_day if isinstance(self.on, LockedDay) else None
         for member in load_members(people, self.on, self.find_payments(), until):

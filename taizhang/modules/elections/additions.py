@@ -197,7 +197,7 @@ def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
     left_out = Exclusion.objects.filter(person=person).values_list(day, "ground", Value(True), "has_vote")
     grounds = list_grounds()
     rows = []
-    for held_on, code, is_left_out, has_vote in sorted(stood.union(left_out, all=True)):
+    for held_on, code, is_left_out, has_vote in sorted(stood.union(left_out, all=True).order_by()):
         if is_left_out:
             part = gettext("Not counted") if has_vote else gettext("Without a vote")
             rows.append((held_on, part, grounds[code].name.words(active_language())))

@@ -143,7 +143,7 @@ def _select_histories(people: People, codes: Sequence[str], on: date, known_on: 
     lessons = (_select(name, rows, *_get_times(prefix)) for name, rows, prefix in sources)
     secretaries = Post.objects.filter(_is_of(people), kind=PostKind.SECRETARY)
     spans = (_select(*source) for source in _find_spans(people, people))
-    return _select("secretary_posts", secretaries, *_get_days()).union(*spans, *lessons, all=True)
+    return _select("secretary_posts", secretaries, *_get_days()).union(*spans, *lessons, all=True).order_by()
 
 
 def load_spans(people: People | None, newcomers: People) -> Iterator[tuple[str, Days, Sequence[bytes]]]:
@@ -157,7 +157,7 @@ def load_spans(people: People | None, newcomers: People) -> Iterator[tuple[str, 
         rows.order_by().values(part=Value(name), starts=starts, ends=ends).annotate(keys=JoinedKeys(key))
         for name, rows, starts, ends, key in _find_spans(people, newcomers)
     )
-    for row in first.union(*others, all=True):
+    for row in first.union(*others, all=True).order_by():
         yield row["part"], _to_days(row["starts"], row["ends"]), split_keys(row["keys"])
 
 
@@ -175,7 +175,7 @@ def load_lessons(
         .annotate(keys=JoinedKeys("person"))
         for _name, rows, prefix in _find_lessons(people, rule.codes, on, known_on)
     )
-    for day, starts_at, ends_at, keys in sorted(first.union(*others, all=True)):
+    for day, starts_at, ends_at, keys in sorted(first.union(*others, all=True).order_by()):
         yield Lesson(datetime.combine(day, starts_at), datetime.combine(day, ends_at)), split_keys(keys)
 
 

@@ -244,7 +244,7 @@ def belongs_to(organization_id: UUID, by: Actor, account: Account | None = None)
     members, posts = (
         model.objects.on(by.on).filter(**conditions).order_by().values("pk") for model in (Membership, Post)
     )
-    return by.person_id is not None and members.union(posts).exists()
+    return by.person_id is not None and members.union(posts).order_by().exists()
 
 
 def find_higher_decision(survey: Survey, authority: Authority) -> Refused | None:

@@ -90,7 +90,7 @@ def _select_looks(person_id: UUID, as_text: RawSQL, on: date) -> QuerySet[Any, A
         rows.filter(**month).exclude(actor_id=person_id).order_by().values_list("number")
         for rows in (disclosures, AuditEntry.objects.filter(named, verb=LOOK))
     )
-    return first.union(second)
+    return first.union(second).order_by()
 
 
 def name_look(look: AuditEntry) -> str:

@@ -428,7 +428,7 @@ def _select_duties(activity_id: UUID) -> QuerySet[Duty]:
     """
     claims = Claim.objects.filter(activity=activity_id)
     became = Duty.objects.filter(source_id__in=Decision.objects.filter(activity=activity_id).order_by().values("pk"))
-    both = claims.values("duty_id").union(became.order_by().values("pk"))
+    both = claims.values("duty_id").union(became.order_by().values("pk")).order_by()
     own = claims.filter(duty=OuterRef("pk"))
     rows = Duty.objects.filter(pk__in=both).annotate(
         claimed=Exists(own),

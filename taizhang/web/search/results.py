@@ -176,7 +176,7 @@ def _search_tables(search_request: SearchRequest, answers: dict[str, ResultRows]
         for key, result_rows in answers.items()
     )
     rows_by_kind: dict[str, list[ResultRow]] = {key: [] for key in answers}
-    for key, *values in first.union(*others, all=True):
+    for key, *values in first.union(*others, all=True).order_by():
         rows_by_kind[key].append(ResultRow(*values))
     for key, rows in rows_by_kind.items():
         if rows and (note := answers[key].note):

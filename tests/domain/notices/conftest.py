@@ -4,15 +4,13 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.domain.notices.sinks import HookSink, MailSink, running
+from tests.domain.notices.sinks import build_mailers, HookSink, MailSink, running
 
 
 @pytest.fixture
 def mail(settings) -> Iterator[MailSink]:
     with running(MailSink()) as sink:
-        settings.EMAIL_HOST = "127.0.0.1"
-        settings.EMAIL_PORT = sink.port
-        settings.EMAIL_USE_TLS = settings.EMAIL_USE_SSL = False
+        settings.MAILERS = build_mailers(sink.port)
         settings.DEFAULT_FROM_EMAIL = "taizhang@district.example"
         yield sink
 

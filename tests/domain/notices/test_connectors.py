@@ -46,9 +46,7 @@ def test_a_refused_recipient_is_a_reason_without_the_address(mail):
 
 
 def test_a_mail_server_that_is_gone_is_away(settings):
-    settings.EMAIL_HOST = "127.0.0.1"
-    settings.EMAIL_PORT = free_port()
-    settings.EMAIL_USE_TLS = False
+    settings.MAILERS = build_mailers(free_port())
     assert opened(notices.connector(Door.EMAIL)).send(message()).away
 
 
@@ -189,7 +187,7 @@ def test_the_secret_is_sealed_and_given_once(hook):
 
 
 def test_names_are_taken_once_and_mail_needs_a_server(settings, hook):
-    settings.EMAIL_HOST = ""
+    settings.MAILERS = {}
     notices.connector(name="平台")
     for door, name in ((Door.WEBHOOK, " 平台 "), (Door.WEBHOOK, " "), (Door.EMAIL, "邮件")):
         with pytest.raises(Refused):

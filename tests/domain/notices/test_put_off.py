@@ -63,8 +63,7 @@ def send_mail() -> Receipt:
 
 
 def test_mail_that_is_put_off_waits_and_its_channel_is_left_alone(mail, settings):
-    settings.EMAIL_HOST_USER = "taizhang"
-    settings.EMAIL_HOST_PASSWORD = "secret"
+    settings.MAILERS["default"]["OPTIONS"].update(username="taizhang", password="secret")
     assert send_mail().sent
     for stage in STAGES:
         for reply in FOR_ALL_MAIL:
@@ -103,13 +102,10 @@ def test_recipients_refused_in_a_row_without_a_reason_end_the_run(mail):
     connector.close()
 
 
-@pytest.mark.parametrize(
-    ("setting", "value"), [("EMAIL_HOST_PASSWORD", "口令"), ("DEFAULT_FROM_EMAIL", "a@b.example, c@d.example")]
-)
-def test_a_wrong_setting_costs_no_message(mail, settings, setting, value):
-    settings.EMAIL_HOST_USER = "taizhang"
-    settings.EMAIL_HOST_PASSWORD = "secret"
-    setattr(settings, setting, value)
+@pytest.mark.parametrize(("password", "sender"), [("口令", "a@b.example"), ("secret", "a@b.example, c@d.example")])
+def test_a_wrong_setting_costs_no_message(mail, settings, password, sender):
+    settings.MAILERS["default"]["OPTIONS"].update(username="taizhang", password=password)
+    settings.DEFAULT_FROM_EMAIL = sender
     receipt = send_mail()
     assert (receipt.sent, receipt.final, receipt.away) == (False, False, True)
 

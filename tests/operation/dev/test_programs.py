@@ -12,7 +12,7 @@ from tools.bundle import runtime
 from tools.dev import chromium, interpreters, postgres, processes, start
 from tools.dev.needs import list_needs
 
-DNF = "sudo dnf install -y python3.12 postgresql-server postgresql-contrib chromium-headless"
+DNF = "sudo dnf install -y python3.14 postgresql-server postgresql-contrib chromium-headless"
 
 
 def refuse(capsys, *words: str) -> str:
@@ -22,16 +22,17 @@ def refuse(capsys, *words: str) -> str:
 
 def test_the_versions_and_folders_are_those_of_the_product_and_its_bundle():
     project = tomllib.loads((processes.ROOT / "pyproject.toml").read_text("utf-8"))["project"]
-    assert project["requires-python"] == f">=3.{interpreters.OLDEST[1]},<3.{interpreters.NEWEST[1] + 1}"
-    assert {f"python={interpreters.PREFERRED}", f"postgresql={postgres.NEWEST}"} <= set(runtime.PACKAGES)
+    assert project["requires-python"] == f">={interpreters.VERSION}"
+    assert {f"python={interpreters.VERSION}", f"postgresql={postgres.NEWEST}"} <= set(runtime.PACKAGES)
     assert postgres.OLDEST == binaries.OLDEST_POSTGRES
     assert postgres.SYSTEM_FOLDERS == binaries.SYSTEM_FOLDERS
 
 
-@pytest.mark.parametrize(("minor", "fits"), [(10, False), (11, True), (14, True), (15, False)])
+@pytest.mark.parametrize(("minor", "fits"), [(13, False), (14, True), (15, False)])
 def test_an_unfitting_python_gives_way_to_one_that_fits(minor, fits, machine, monkeypatch):
-    machine.add("python3.13", "exit 127")  # a shim of a version manager
-    other = machine.add("python3.12")
+    shim = machine.add("shims/python3.14", "exit 127")  # of a version manager
+    monkeypatch.setenv("PATH", f"{shim.parent}{os.pathsep}{os.environ['PATH']}")
+    other = machine.add("python3.14")
     monkeypatch.setattr(sys, "version_info", (3, minor, 0))
     assert interpreters.find_python() == (Path(sys.executable) if fits else other)
 
@@ -68,7 +69,7 @@ def test_a_conda_client_installs_a_python_where_none_fits(machine, monkeypatch):
 
 
 @pytest.mark.parametrize("program", ["postgres", "usr/lib/postgresql/15/bin/postgres", "usr/pgsql-15/bin/postgres"])
-@pytest.mark.parametrize(("version", "fits"), [("13.9", False), ("14.0", True)])
+@pytest.mark.parametrize(("version", "fits"), [("14.9", False), ("15.0", True)])
 def test_an_installed_postgresql_is_used_if_it_is_new_enough(program, version, fits, machine):
     machine.add(program, f"echo 'postgres (PostgreSQL) {version}'")
     assert postgres.describe_postgres().is_present() == fits
@@ -90,9 +91,9 @@ def test_any_chromium_that_starts_is_found(name, machine, monkeypatch):
         ("apt-get", "ID=debian", "sudo apt-get install -y postgresql chromium-headless-shell"),
         ("apt-get", 'ID=linuxmint\nID_LIKE="ubuntu debian"', "sudo apt-get install -y postgresql chromium-browser"),
         ("dnf", "ID=openEuler", DNF),
-        ("zypper", "", "sudo zypper install -y python312 postgresql-server postgresql-contrib chromium"),
+        ("zypper", "", "sudo zypper install -y python314 postgresql-server postgresql-contrib chromium"),
         ("pacman", "ID=arch", "sudo pacman -S --needed postgresql chromium"),
-        ("emerge", "ID=gentoo", "No package of your distribution is known for: Python 3.11 to 3.14"),
+        ("emerge", "ID=gentoo", "No package of your distribution is known for: Python 3.14"),
     ],
 )
 def test_one_message_names_all_that_is_missing(manager, release, command, machine, monkeypatch, capsys):
@@ -101,7 +102,7 @@ def test_one_message_names_all_that_is_missing(manager, release, command, machin
     monkeypatch.setattr(sys, "version_info", (3, 9, 2))
     monkeypatch.setenv("CI", "true")
     message = refuse(capsys, "test")
-    assert message.startswith("Missing: Python 3.11 to 3.14 with venv, PostgreSQL 14 or later, Chromium")
+    assert message.startswith("Missing: Python 3.14 with venv, PostgreSQL 15 or later, Chromium")
     assert command in message
     assert [message.count(way) for way in ("micromamba", "TAIZHANG_PG_BIN", "TAIZHANG_CHROMIUM")] == [1, 1, 1]
     assert not postgres.VENV.exists()

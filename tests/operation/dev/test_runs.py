@@ -27,7 +27,7 @@ def commands(machine, monkeypatch: pytest.MonkeyPatch) -> SimpleNamespace:
         record.ran.append(words)
         return int(record.failing in words)
 
-    machine.add(".venv/oldest-postgresql/conda-meta/postgresql-14.1-0.json")
+    machine.add(".venv/oldest-postgresql/conda-meta/postgresql-15.1-0.json")
     monkeypatch.setattr(libraries, "get_spark", lambda: testing.VENV)
     monkeypatch.setattr(libraries, "install", lambda lock: None)
     monkeypatch.setattr(processes, "call", call)

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.notices.models import Connector, Delivery
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.kernel.ids import uuid7
-from tests.domain.notices.sinks import HookSink, MailSink, RobotSink, running
+from tests.domain.notices.sinks import build_mailers, HookSink, MailSink, RobotSink, running
 from tests.support.factories import notices
 from tests.support.scenarios import people
 from tests.support.snapshots import once_built
@@ -32,9 +32,7 @@ def hook(settings):
 @pytest.fixture
 def mail(settings):
     with running(MailSink()) as sink:
-        settings.EMAIL_HOST = "127.0.0.1"
-        settings.EMAIL_PORT = sink.port
-        settings.EMAIL_USE_TLS = False
+        settings.MAILERS = build_mailers(sink.port)
         yield sink
 
 

@@ -77,7 +77,7 @@ def count_overturned(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     false = select_false_approvals(asked).distinct()
     approvals = overturned.values_list(*columns).union(
         false.exclude(activity__in=overturned.values("activity")), all=True
-    )
+    ).order_by()
     numbers = Counter((key, month) for key, month, _record in approvals)
     rows = [(key, month, number, number) for (key, month), number in numbers.items()]
     return {OVERTURNED: (counts.of(PeriodKind.MONTH, rows, known=False),)} if rows else {}

@@ -399,8 +399,8 @@ def _mark_rows(query: FactQuery) -> QuerySet[Any, tuple[Any, ...]]:
     marks = query.within(Mark.objects.filter(not_revoked, at__lt=end, period__startswith=str(query.year))).order_by()
     rows = marks.values_list("measure", "period", "organization_id", "numerator", "denominator")
     if query.measures is None or query.measures & {FALSE_RECORDS, FALSE_RECORDS_MARK}:
-        rows = rows.union(sum_false_records(query), all=True)
-    return rows.union(sum_visits(query), all=True) if query.measures is None or VISIT_MARK in query.measures else rows
+        rows = rows.union(sum_false_records(query), all=True).order_by()
+    return rows.union(sum_visits(query), all=True).order_by() if query.measures is None or VISIT_MARK in query.measures else rows
 
 
 def count_votes(query: FactQuery, counts: CountBuilder) -> FoundCounts:

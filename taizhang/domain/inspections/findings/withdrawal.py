@@ -18,7 +18,7 @@ def find_withdrawal_obstacle(finding: Finding, authority: Authority) -> Refused 
     deductions = PointEntry.objects.active().filter(source_id=finding.pk).values_list("posted_by_id", "posted_at")
     letters = finding.letters.active().values_list("issued_by_id", "issued_at")
     named = find_named(finding).values_list("by_id", "at")
-    decisions = deductions.order_by().union(letters.order_by(), named.order_by())
+    decisions = deductions.order_by().union(letters.order_by(), named.order_by()).order_by()
     for person_id, at in ((finding.raised_by_id, finding.raised_at), *decisions):
         if obstacle := authority.find_obstacle(finding.organization_id, person_id, at):
             return obstacle

@@ -50,7 +50,7 @@ def find_office_people(office_id: UUID, on: date) -> QuerySet[Person]:
     grants = Grant.objects.on(on).filter(organization=office_id, role__in=OFFICE_ROLES).values("person")
     inspectors = Inspector.objects.on(on).filter(organization=office_id).values("person")
     # A union is used because with OR, the database would read every person.
-    people = posts.order_by().union(grants.order_by(), inspectors.order_by())
+    people = posts.order_by().union(grants.order_by(), inspectors.order_by()).order_by()
     return Person.objects.filter(pk__in=people).order_by("sort_key", "pk")
 
 

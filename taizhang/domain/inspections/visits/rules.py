@@ -275,7 +275,7 @@ def load_ties(people: Collection[UUID], on: date) -> Mapping[UUID, Ties]:
         rows.filter(person__in=people).placed(on).order_by().values_list("person_id", "org_path", Value(number))
         for number, rows in enumerate(ties)
     )
-    for person, path, number in memberships.union(posts):
+    for person, path, number in memberships.union(posts).order_by():
         if path is not None:
             paths_by_person[person][number].add(path)
     return {person: Ties(frozenset(belongs), frozenset(posts)) for person, (belongs, posts) in paths_by_person.items()}

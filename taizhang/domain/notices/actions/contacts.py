@@ -185,7 +185,7 @@ def _refuse_without_server(url: str) -> None:
             N_("Choose the type for this address, or leave the address blank."),
             code="connectors.mail-address",
         )
-    if not settings.EMAIL_HOST:
+    if not settings.MAILERS:
         raise Refused(
             N_("No mail server has been set up."),
             N_("Ask the operator to set one with TAIZHANG_EMAIL_HOST."),

@@ -6,12 +6,14 @@ whatever its code.
 
 import re
 import smtplib
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cached_property
+from typing import cast
 
 from django.conf import settings
-from django.core.mail import EmailMessage
+from django.core.mail import EmailMessage, mailers
 from django.core.mail.backends.smtp import EmailBackend
-from django.core.mail.message import sanitize_address
 
 from taizhang.domain.notices.connectors.door import Message, Receipt
 from taizhang.domain.notices.connectors.wording import (
@@ -22,8 +24,8 @@ from taizhang.domain.notices.connectors.wording import (
     decode_reply,
     reply_matches,
 )
+from taizhang.kernel.system.tls import build_client_context
 
-TIMEOUT = 10  # seconds
 ACCEPTED = 250
 # Replies to RCPT (RFC 5321, 4.3.2). Codes such as 421 or 530 concern all mail.
 ABOUT_RECIPIENT = (450, 451, 452, 550, 551, 552, 553)
@@ -33,22 +35,27 @@ POLICY_ERROR = re.compile(r"\b5\.7\.\d")  # RFC 3463, 3.8
 MOST_UNEXPLAINED = 3  # After this many unexplained refusals in a row, the cause is unlikely to be the recipients.
 
 
-@dataclass(slots=True)
+@dataclass
 class EmailConnector:
     """A connector that sends plain-text e-mail, whose opening cannot be tracked.
 
     The SMTP connection stays open between messages until `close` is called.
     """
 
-    _server: EmailBackend = field(default_factory=lambda: EmailBackend(timeout=TIMEOUT, fail_silently=False))
     _unexplained: int = 0
+
+    @cached_property
+    def _server(self) -> EmailBackend:
+        server = cast(EmailBackend, mailers.default)
+        server.ssl_context = build_client_context()
+        return server
 
     def send(self, message: Message) -> Receipt:
         """Hand one message to the mail server."""
-        if not settings.EMAIL_HOST:
+        if not settings.MAILERS:
             return Receipt.refused("TAIZHANG_EMAIL_HOST", away=True)
         try:
-            sanitize_address(message.to, settings.DEFAULT_CHARSET)
+            self._server.prep_address(message.to)
         except ValueError as error:
             return Receipt.refused(error, final=True)
         receipt = self._transmit(message)
@@ -58,15 +65,14 @@ class EmailConnector:
 
     def close(self) -> None:
         """Close the connection to the mail server."""
-        try:
-            self._server.close()
-        except OSError:  # The server has already disconnected.
-            self._server.connection = None
+        if settings.MAILERS:
+            with suppress(OSError):  # The server has already disconnected.
+                self._server.close()
 
     def _transmit(self, message: Message) -> Receipt:
         try:
             self._ensure_connection()
-            self._build_email(message).send()
+            self._server.send_messages([self._build_email(message)])
         except smtplib.SMTPRecipientsRefused as error:
             code, raw = next(iter(error.recipients.values()))
             return self._read_refused_recipient(code, decode_reply(raw))
@@ -114,7 +120,6 @@ class EmailConnector:
             body=message.text,
             to=[message.to],
             headers={"Message-ID": f"<{message.id}@{domain}>", "Auto-Submitted": "auto-generated"},
-            connection=self._server,
         )
 
 

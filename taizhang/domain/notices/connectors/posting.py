@@ -13,6 +13,7 @@ from threading import Timer
 from django.conf import settings
 from django.utils.http import parse_http_date_safe
 
+from taizhang.kernel.system.tls import build_client_context
 from taizhang.domain.notices.connectors.door import Receipt
 from taizhang.domain.notices.connectors.targets import Target, target
 from taizhang.domain.notices.connectors.wording import TOO_OFTEN, decode_reply, reply_matches
@@ -151,7 +152,7 @@ class _Pinned(HTTPConnection):
         self._handle = self.sock.dup()
         self.require_time()
         if self._place.secure:
-            self.sock = ssl.create_default_context().wrap_socket(self.sock, server_hostname=self._place.host)
+            self.sock = build_client_context().wrap_socket(self.sock, server_hostname=self._place.host)
 
     def _open_socket(self) -> socket.socket:
         last_error = OSError("no address")

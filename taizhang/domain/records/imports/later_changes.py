@@ -42,7 +42,7 @@ def find_listed_withdrawals() -> ActivityQuerySet:
     )
     # A union lets each part use its index.
     withdrawn = Activity.objects.filter(is_withdrawn, import_id__isnull=False).order_by().values("pk")
-    records = Activity.objects.filter(pk__in=withdrawn.union(_find_requests().values("subject_id")))
+    records = Activity.objects.filter(pk__in=withdrawn.union(_find_requests().values("subject_id")).order_by())
     return (
         records.alias(requested_at=_select_request_moment()).annotate(list_id=list_id).filter(Q(list_id__isnull=False))
     )

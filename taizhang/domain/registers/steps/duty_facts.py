@@ -147,7 +147,7 @@ def _load_facts(
     columns = (select_row_keeper(), "pk", "entry__register_code", "entry", "on", "at")
     step_rows = StepTaken.objects.active().filter(steps, counted).order_by().values_list(*columns)
     log_rows = LogRow.objects.active().filter(logs, counted).order_by().values_list(*columns)
-    rows = list(step_rows.union(log_rows, all=True))
+    rows = list(step_rows.union(log_rows, all=True).order_by())
     strict = {facts.register for facts in registers if facts.needs_confirmer}
     entries = {entry for _keeper, _key, code, entry, _day, _at in rows if code in strict}
     unconfirmed = set(_list_unconfirmed(entries, last)) if entries else set()
@@ -190,4 +190,4 @@ def _find_ever_kept(organizations: set[UUID]) -> QuerySet[Entry]:
     """Find the entries that belong to `organizations`, or that did so before they were moved."""
     present = Entry.objects.filter(organization__in=organizations).order_by().values("pk")
     former = EntryMove.objects.filter(left__in=organizations).order_by().values("entry")
-    return Entry.objects.filter(pk__in=present.union(former), removed_at=None)
+    return Entry.objects.filter(pk__in=present.union(former).order_by(), removed_at=None)

@@ -17,6 +17,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext
 
+from taizhang.kernel.system.tls import build_client_context
 from taizhang.core.actor import Actor
 from taizhang.domain.access.actions.accounts import ANONYMOUS, note_failed_sign_in
 from taizhang.domain.access.attempts import begin_attempt
@@ -41,6 +42,12 @@ class OutsideAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  # alla
     def get_provider(self, request: HttpRequest, provider: str, client_id: str | None = None) -> Any:
         """Return the allauth provider of a sign-in service that is configured in the environment."""
         return load_provider(request, provider)
+
+    def get_requests_session(self) -> Any:
+        """Return allauth's session for calls to a sign-in service, which accepts a county's own certificates."""
+        session = super().get_requests_session()
+        session.get_adapter("https://").poolmanager.connection_pool_kw["ssl_context"] = build_client_context()
+        return session
 
     def is_open_for_signup(self, request: HttpRequest, sociallogin: SocialLogin) -> bool:
         """Return False, because only an administrator creates accounts."""

@@ -53,7 +53,7 @@ class ProviderBrowser:
 def run_provider(clients: list[dict[str, Any]]) -> Iterator[str]:
     """Run the provider with these clients, and yield its address."""
     if not (shutil.which("node") and shutil.which("npm")):
-        pytest.fail("This test needs Node.js. Run:  apt-get install -y nodejs npm", pytrace=False)
+        pytest.fail("This test needs Node.js 26 with npm.", pytrace=False)
     command = ["node", _install() / "server.js", json.dumps(clients)]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         try:

@@ -75,7 +75,7 @@ class _DetailSynchronizer:
             return set()
         # Add the people to whom the changed entries are linked now, who may differ from the earlier ones.
         moved = Entry.objects.filter(pk__in=bind_keys(self._entries.keys())).order_by().values("person")
-        people = Person.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk").union(moved)
+        people = Person.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk").union(moved).order_by()
         rows = Entry.objects.filter(person__in=people).only("person", "register")
         entries = rows.annotate(applicant_of=F("person__applicant_of"))
         applicants = {entry.person_id for entry in entries if entry.applicant_of}

@@ -247,9 +247,8 @@ def _own_organizations(request: PageRequest) -> list[UUID]:
     """List the organisations where the user is a member or holds a post: users never mark their own."""
     conditions = {"person_id": request.account.person_id}
     belongs = Membership.objects.on(request.today).filter(**conditions).values_list("organization_id", flat=True)
-    return list(
-        belongs.union(Post.objects.on(request.today).filter(**conditions).values_list("organization_id", flat=True))
-    )
+    holds = Post.objects.on(request.today).filter(**conditions).values_list("organization_id", flat=True)
+    return list(belongs.union(holds).order_by())
 
 
 def _back_to_list(batch: MarkBatch) -> str:
