@@ -72,7 +72,7 @@ def _compile(source: Path) -> None:
         _write(_traditional(catalogue), target)
 
 
-def _traditional(catalogue: "Catalog") -> "Catalog":
+def _traditional(catalogue: Catalog) -> Catalog:
     """Return the catalogue converted to traditional characters."""
     from babel.messages.catalog import Catalog
 
@@ -83,7 +83,7 @@ def _traditional(catalogue: "Catalog") -> "Catalog":
     return traditional
 
 
-def _converted(message: "Message") -> str | tuple[str, ...]:
+def _converted(message: Message) -> str | tuple[str, ...]:
     from taizhang.kernel.language import traditional
 
     if isinstance(message.string, str):
@@ -91,7 +91,7 @@ def _converted(message: "Message") -> str | tuple[str, ...]:
     return tuple(traditional(text) for text in message.string or ())
 
 
-def _write(catalogue: "Catalog", target: Path) -> None:
+def _write(catalogue: Catalog, target: Path) -> None:
     from babel.messages.mofile import write_mo
 
     target.parent.mkdir(parents=True, exist_ok=True)

@@ -141,7 +141,7 @@ def read_progress(folder: Path) -> tuple[float | None, str]:
     try:
         share, _space, step = unfinished_mark(folder).read_text("utf-8").partition(" ")
         return float(share), step
-    except (OSError, ValueError):  # The load is about to begin, has just ended, or is writing the file.
+    except OSError, ValueError:  # The load is about to begin, has just ended, or is writing the file.
         return None, ""
 
 

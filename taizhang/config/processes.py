@@ -56,7 +56,7 @@ def run_alongside(*words: str) -> Iterator[None]:
             raise SystemExit(code)
 
 
-def start_taizhang(*words: str, environment: Mapping[str, str]) -> "subprocess.Popen[bytes]":
+def start_taizhang(*words: str, environment: Mapping[str, str]) -> subprocess.Popen[bytes]:
     """Start `taizhang` with the arguments `words` in a child process, which the caller must end."""
     return subprocess.Popen(_build_command(words), env=_build_child_environment(environment), stdin=subprocess.DEVNULL)
 
@@ -86,14 +86,14 @@ def _build_child_environment(environment: Mapping[str, str]) -> dict[str, str]:
     return pin_imports({**environment, CHILD: "1"})
 
 
-def _wait(child: "subprocess.Popen[bytes]") -> int:
+def _wait(child: subprocess.Popen[bytes]) -> int:
     if child.wait() == INTERRUPTED:
         raise ChildInterrupted
     return child.returncode
 
 
 @contextmanager
-def _child(command: Sequence[str], environment: Mapping[str, str] | None = None) -> Iterator["subprocess.Popen[bytes]"]:
+def _child(command: Sequence[str], environment: Mapping[str, str] | None = None) -> Iterator[subprocess.Popen[bytes]]:
     """Run a command that is terminated when this process is."""
     with subprocess.Popen(command, env=environment) as child:
         try:

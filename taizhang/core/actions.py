@@ -9,7 +9,7 @@ from functools import partial, wraps
 from hashlib import sha256
 from itertools import compress
 from types import EllipsisType
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.core.serializers.json import DjangoJSONEncoder
@@ -29,9 +29,6 @@ from taizhang.core.verification.audit_trail import Probe, hash_entry, lock_chain
 from taizhang.core.verification.digests import write_digests
 from taizhang.core.waiting_requests import collect_waiting
 from taizhang.kernel.identity import mask_numbers
-
-P = ParamSpec("P")
-R = TypeVar("R")
 
 # Sent with the `changes` and `notes` of the outermost action. A receiver may do further work inside `consequences`, or
 # raise an exception to roll the action back.
@@ -95,7 +92,7 @@ _followers: list[Follower] = []
 _pending: ContextVar[list[Note] | None] = ContextVar("pending audit notes", default=None)
 
 
-def action(function: Callable[P, R]) -> Callable[P, R]:
+def action[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Decorate a function so that it runs in one transaction, together with its audit entries.
 
     Actions may call other actions. The outermost action writes the audit entries of all of them just before it commits,
@@ -110,7 +107,7 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
     return act
 
 
-def run_action(function: Callable[P, R], /, *args: P.args, **values: P.kwargs) -> R:
+def run_action[**P, R](function: Callable[P, R], /, *args: P.args, **values: P.kwargs) -> R:
     """Run `function` as an action, or as part of the enclosing action if there is one."""
     if _pending.get() is not None:
         # There is no savepoint, so a refusal here rolls back the outermost action too.

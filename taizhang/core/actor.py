@@ -35,7 +35,7 @@ class Actor:
         # No request activates another time zone, and looking for an active one takes longer than the conversion.
         return timezone.localtime(self.at, timezone.get_default_timezone()).date()
 
-    def later(self, at: datetime) -> "Actor":
+    def later(self, at: datetime) -> Actor:
         """Return a copy of this actor with the time `at`."""
         return replace(self, at=at)
 

@@ -9,13 +9,10 @@ A module that a hook imports must not use a registry at import time, because the
 
 from collections.abc import Callable, Iterator, Mapping, MutableMapping
 from threading import RLock
-from typing import Any, TypeVar
+from typing import Any
 
 from django.apps import apps
 from django.dispatch import Signal
-
-Key = TypeVar("Key")
-Value = TypeVar("Value")
 
 HOOK_PREFIX = "provide_"
 RECEIVERS = "provide_receivers"
@@ -25,7 +22,7 @@ _running: set[str] = set()
 _finished: set[str] = set()
 
 
-class Registry(MutableMapping[Key, Value]):
+class Registry[Key, Value](MutableMapping[Key, Value]):
     """A dictionary that the apps fill in their method named `hook`, before it is first read or changed."""
 
     def __init__(self, hook: str, built_in: Mapping[Key, Value] | None = None) -> None:

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial, wraps
 from hashlib import sha256
-from typing import Any, NamedTuple, ParamSpec, TypeVar, overload
+from typing import Any, NamedTuple, overload
 from uuid import UUID
 
 from django.core.cache import caches
@@ -29,8 +29,6 @@ from taizhang.core.cache_states import States
 from taizhang.core.cache_states import watch_tables as watch_tables
 from taizhang.kernel import trees
 
-P = ParamSpec("P")
-R = TypeVar("R")
 # What a cached value depends on: tracked tables, or one path of the organisation tree. Empty means all data.
 Sources = tuple[str, ...]
 
@@ -44,8 +42,8 @@ OVERVIEW_AGE = timedelta(seconds=30)
 BUSY_WITHIN = timedelta(minutes=2)  # A count that becomes stale within this time is likely to become stale again soon.
 
 _answers: ContextVar[dict[str, Any] | None] = ContextVar("answers of the current request", default=None)
-_overview: ContextVar["Overview | None"] = ContextVar("the overview that is being counted", default=None)
-_watchers: ContextVar[tuple["Reads", ...]] = ContextVar("the blocks that watch what is read", default=())
+_overview: ContextVar[Overview | None] = ContextVar("the overview that is being counted", default=None)
+_watchers: ContextVar[tuple[Reads, ...]] = ContextVar("the blocks that watch what is read", default=())
 
 
 @dataclass(slots=True)
@@ -133,7 +131,7 @@ def are_current(states: States) -> bool:
     return current == list(states.values())
 
 
-def per_request(function: Callable[P, R]) -> Callable[P, R]:
+def per_request[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     """Decorate a function so that its result is memoised for the current request.
 
     In a command or job, the function runs on every call.
@@ -148,9 +146,9 @@ def per_request(function: Callable[P, R]) -> Callable[P, R]:
 
 
 @overload
-def cached(count: Callable[P, R], /) -> Callable[P, R]: ...
+def cached[**P, R](count: Callable[P, R], /) -> Callable[P, R]: ...
 @overload
-def cached(*tables: str) -> Callable[[Callable[P, R]], Callable[P, R]]: ...
+def cached[**P, R](*tables: str) -> Callable[[Callable[P, R]], Callable[P, R]]: ...
 def cached(*tables: Any) -> Any:
     """Decorate a function so that its result is cached until an action writes to one of the tracked `tables`.
 
@@ -164,7 +162,7 @@ def cached(*tables: Any) -> Any:
         return cached()(tables[0])
     watch_tables(*(table for table in tables if table != SUBTREE))
 
-    def decorate(count: Callable[P, R]) -> Callable[P, R]:
+    def decorate[**P, R](count: Callable[P, R]) -> Callable[P, R]:
         @wraps(count)
         def answer(*args: P.args, **values: P.kwargs) -> R:
             sources = (str(args[0]),) if tables == (SUBTREE,) else tables
@@ -175,7 +173,7 @@ def cached(*tables: Any) -> Any:
     return decorate
 
 
-def cached_as(key: tuple[object, ...], count: Callable[[], R], sources: Sources = (), version: str = "") -> R:
+def cached_as[R](key: tuple[object, ...], count: Callable[[], R], sources: Sources = (), version: str = "") -> R:
     """Return the result of `count()`, cached under `key` until an action changes one of `sources`.
 
     `key` must consist of plain values that include all that the result depends on. Tables in `sources` must be
@@ -205,7 +203,7 @@ def is_caching() -> bool:
     return transaction.get_autocommit()
 
 
-def cached_parts(
+def cached_parts[R](
     key: tuple[object, ...], tables: Mapping[str, Sources], read: Callable[[list[str]], list[R]]
 ) -> dict[str, R]:
     """Return several named values, which are cached together under `key` but invalidated separately.
@@ -228,7 +226,7 @@ def cached_parts(
     return {part: answers[part] for part in tables}
 
 
-def _cached(key: str, count: Callable[[], R], sources: Sources, version: str = "") -> R:
+def _cached[R](key: str, count: Callable[[], R], sources: Sources, version: str = "") -> R:
     """Return the result of `count` from the request's memo or the shared cache, calculating it if it is stale."""
     sources = sources or (ALL_FACTS,)
     if version:  # No table's state shows when `version` changes.
@@ -311,7 +309,7 @@ def _note_reading(sources: Sources, states: Sequence[str | None] = ()) -> None:
             reads.states.setdefault(source, states[position] if states else UNKNOWN_STATE)
 
 
-def _once(key: str, function: Callable[[], R], sources: Sources = (ALL_FACTS,)) -> R:
+def _once[R](key: str, function: Callable[[], R], sources: Sources = (ALL_FACTS,)) -> R:
     """Return the result of `function()`, memoised under `key` for the current request.
 
     Nothing is memoised outside a `request_cache` block, or if that block is limited to tables that do not cover
@@ -335,7 +333,7 @@ def _name(key: str) -> str:
 
 
 @contextmanager
-def _setting(variable: ContextVar[R], value: R) -> Iterator[None]:
+def _setting[R](variable: ContextVar[R], value: R) -> Iterator[None]:
     token = variable.set(value)
     try:
         yield

@@ -4,17 +4,16 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db import connection
 
-Item = TypeVar("Item")
 Handler = Callable[[list[Any]], None]
 
 _deferred: ContextVar[list[tuple[Handler, Any]] | None] = ContextVar("deferred work", default=None)
 
 
-def defer(handler: Callable[[list[Item]], None], items: Iterable[Item]) -> None:
+def defer[Item](handler: Callable[[list[Item]], None], items: Iterable[Item]) -> None:
     """Queue `items` for `handler`, which is called once with all its items at the end of the action.
 
     Outside an action, raise RuntimeError.

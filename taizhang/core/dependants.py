@@ -37,7 +37,7 @@ MOST_NAMED = 10  # A message names this many rows, and an ellipsis stands for th
 
 Update = Callable[[list[Any], Actor], object]
 
-DEPENDANTS: Registry[str, "Dependant"] = Registry(RECEIVERS)
+DEPENDANTS: Registry[str, Dependant] = Registry(RECEIVERS)
 
 
 @dataclass(frozen=True, slots=True)

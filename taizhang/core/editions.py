@@ -49,7 +49,7 @@ class Edition:
         """Check whether this edition had been issued by the day `on`."""
         return self.issued <= on.isoformat()
 
-    def find_current(self, on: date) -> "Edition":
+    def find_current(self, on: date) -> Edition:
         """Return the latest successor of this edition that was issued by the day `on`, or else this edition."""
         successor = load_editions().get(self.superseded_by)
         return successor.find_current(on) if successor and successor.is_issued(on) else self

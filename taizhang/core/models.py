@@ -1,7 +1,7 @@
 """Base models of every app, the audit trail, and the last day on which the clock was trusted."""
 
 from datetime import date, timedelta
-from typing import Any, NoReturn, Self, TypeVar
+from typing import Any, NoReturn, Self
 from uuid import UUID
 
 from django.db import models
@@ -12,7 +12,6 @@ from taizhang.core.days import end_of_day
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 
-M = TypeVar("M", bound=models.Model)
 # The largest plausible jump of the clock. It is longer than a shutdown from New Year's Eve to the Lantern Festival, and
 # shorter than a mistyped month.
 LONGEST_STEP = timedelta(days=21)
@@ -40,7 +39,7 @@ def refuse_change() -> NoReturn:
     )
 
 
-class AppendOnlyQuerySet(models.QuerySet[M]):
+class AppendOnlyQuerySet[M: models.Model](models.QuerySet[M]):
     """A queryset that can only read and insert rows, and refuses bulk updates and deletions."""
 
     def update(self, **values: Any) -> int:
@@ -102,11 +101,11 @@ class AppendOnly(models.Model):
 class AuditQuerySet(AppendOnlyQuerySet["AuditEntry"]):
     """Audit entries, newest last."""
 
-    def about(self, subject_id: UUID | str) -> "AuditQuerySet":
+    def about(self, subject_id: UUID | str) -> AuditQuerySet:
         """Filter to the entries whose main subject is the row `subject_id`."""
         return self.filter(subject_id=subject_id)
 
-    def involving(self, subject_id: UUID | str) -> "AuditQuerySet":
+    def involving(self, subject_id: UUID | str) -> AuditQuerySet:
         """Filter to all entries about the row `subject_id`, including those of actions on many rows.
 
         The query for the actions on many rows (`AuditSubject`) runs immediately.
@@ -114,11 +113,11 @@ class AuditQuerySet(AppendOnlyQuerySet["AuditEntry"]):
         numbers = list(AuditSubject.objects.filter(subject_id=subject_id).values_list("entry_id", flat=True))
         return self.filter(models.Q(subject_id=subject_id) | models.Q(number__in=numbers))
 
-    def after(self, day: date) -> "AuditQuerySet":
+    def after(self, day: date) -> AuditQuerySet:
         """Filter to the entries written after the end of `day`."""
         return self.filter(at__gte=end_of_day(day))
 
-    def not_undone(self) -> "AuditQuerySet":
+    def not_undone(self) -> AuditQuerySet:
         """Exclude the audit entries that were written under a wrong future date that an operator later corrected.
 
         The correction is a `clock.undo` entry that has a higher number but an earlier date.

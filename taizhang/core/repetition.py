@@ -2,15 +2,14 @@
 
 from collections.abc import Mapping
 from dataclasses import fields
-from typing import Any, TypeVar
+from typing import Any
 
 from taizhang.kernel.errors import N_, Refused
 
-Row = TypeVar("Row")
 SAVED_ALREADY = "entries.saved-already"
 
 
-def require_same(
+def require_same[Row](
     row: Row, entry: Any, *, code: str = SAVED_ALREADY, refusal: Refused | None = None, **stored: Any
 ) -> Row:
     """Return the already saved `row` if it has all the values of the submitted `entry`, and otherwise refuse.

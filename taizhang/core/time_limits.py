@@ -47,8 +47,8 @@ INTERRUPTIBLE: tuple[str, ...] = (
 )
 
 _lock = threading.Lock()
-_limits: dict[int, "_Limit"] = {}  # The limits of running requests, keyed by thread ID.
-_analyses: dict[int, "_Limit"] = {}  # The limits of running file analyses, keyed by thread ID.
+_limits: dict[int, _Limit] = {}  # The limits of running requests, keyed by thread ID.
+_analyses: dict[int, _Limit] = {}  # The limits of running file analyses, keyed by thread ID.
 # The last timeout command sent on each driver connection.
 _timeout_commands: WeakKeyDictionary[Any, str] = WeakKeyDictionary()
 

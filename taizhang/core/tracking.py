@@ -29,8 +29,8 @@ _RETURNING = re.compile(r"\bRETURNING\b", re.I)
 _UPSERT = re.compile(r"\bDO UPDATE\b", re.I)
 _ADDED_COLUMNS = ("tracked_values", "tracked_key", "tracked_before", "tracked_number")
 
-_declared: dict[str, "TrackedTable"] = {}
-_current: ContextVar["Changes | None"] = ContextVar("the rows that the action has written", default=None)
+_declared: dict[str, TrackedTable] = {}
+_current: ContextVar[Changes | None] = ContextVar("the rows that the action has written", default=None)
 _index_key: ContextVar[bytes | None] = ContextVar("the key in place of that of the settings", default=None)
 
 

@@ -3,8 +3,6 @@
 Its messages are English msgids, marked with the no-op `N_`, and translated when they are shown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from datetime import date, datetime
 from typing import Protocol, runtime_checkable

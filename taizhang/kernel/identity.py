@@ -1,7 +1,5 @@
 """Parse, validate and mask identity numbers, telephone numbers, credit codes and division codes."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass
@@ -306,7 +304,7 @@ class MaskedNumber:
 
 
 def _check_digit(number: str) -> str:
-    total = sum(map(mul, _ID_WEIGHTS, map(int, number)))
+    total = sum(map(mul, _ID_WEIGHTS, map(int, number), strict=False))
     return _CHECK_DIGITS[total % 11]
 
 

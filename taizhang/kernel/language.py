@@ -6,8 +6,6 @@ replaces words (信息 by 資訊), which would change the wording of a regulatio
 are never translated; only searches compare them in simplified characters.
 """
 
-from __future__ import annotations
-
 from functools import cache, lru_cache
 from typing import TYPE_CHECKING
 

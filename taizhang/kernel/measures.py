@@ -1,7 +1,5 @@
 """`Measure`, a ratio that can be summed over organisations, and `Light`, the traffic light for unfinished work."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """The kinds of period of the calendar."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

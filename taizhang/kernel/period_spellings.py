@@ -159,7 +159,7 @@ class WrittenPeriod:
                 return Span(*(date(year, self.first, day) for day in self.days))
             first = Period(PeriodKind.MONTH, year, self.first).first
             return Span(first, Period.containing(add_months(first, self.count - 1), PeriodKind.MONTH).last)
-        except (ValueError, Refused):
+        except ValueError, Refused:
             return None
 
 

@@ -1,7 +1,5 @@
 """Spans of days and the periods of the calendar, from week to year, with codes that sort."""
 
-from __future__ import annotations
-
 import re
 from calendar import monthrange
 from collections.abc import Iterable, Iterator

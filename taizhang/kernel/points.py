@@ -1,7 +1,5 @@
 """Calculate a balance of points from ledger entries and a book of rules, and explain it in words."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The workflow shared by everything that is submitted for review."""
 
-from __future__ import annotations
-
 from taizhang.kernel.workflow import Move, State, Workflow
 
 REVIEW: Workflow[State, Move] = Workflow(

@@ -4,8 +4,6 @@ Permissions, totals and exports all select a subtree by its prefix. Paths sort b
 before children.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from posixpath import commonpath

@@ -1,7 +1,5 @@
 """Working-day arithmetic over a given calendar of holidays and make-up working days."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta

@@ -1,20 +1,14 @@
 """`Workflow`, a table of state transitions, and the states and moves of a review."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import Generic, TypeVar
 
 from taizhang.kernel.errors import N_, Refused, Word
 
-S = TypeVar("S", bound=StrEnum)
-M = TypeVar("M", bound=StrEnum)
-
 
 @dataclass(frozen=True)
-class Workflow(Generic[S, M]):
+class Workflow[S: StrEnum, M: StrEnum]:
     """A table of transitions from (state, move) to the next state.
 
     The values of the states and moves are English texts, which are translated when shown.

@@ -9,7 +9,7 @@ from datetime import date, datetime, time
 from pathlib import Path
 from random import Random
 from types import ModuleType
-from typing import Protocol, TypeVar
+from typing import Protocol
 from uuid import UUID
 
 import psycopg
@@ -80,8 +80,6 @@ from taizhang.seeds.records import GatheringRecorder, list_reviewers, settle_dec
 from taizhang.seeds.reports import read_notices
 from taizhang.seeds.steps import SeedStep, run_steps, share_stages
 
-Row = TypeVar("Row")
-Message = TypeVar("Message")
 FOUNDED = date(2012, 7, 1)
 SINCE = date(2017, 7, 1)
 PACK = Path(taizhang.__file__).parent / "packs" / "erqi-2018.yaml"
@@ -124,7 +122,7 @@ class HalfMissing(RuntimeError):
     """Raised when the forked process fails to load its half of the demo, after it has printed its own traceback."""
 
 
-def split_in_halves(rows: Sequence[Row], key: Callable[[Row], object]) -> tuple[list[Row], list[Row]]:
+def split_in_halves[Row](rows: Sequence[Row], key: Callable[[Row], object]) -> tuple[list[Row], list[Row]]:
     """Split `rows` into two lists of about equal length, keeping their order and rows with the same key together."""
     sizes: dict[object, int] = {}
     for row in rows:
@@ -140,7 +138,7 @@ def split_in_halves(rows: Sequence[Row], key: Callable[[Row], object]) -> tuple[
     return [row for row in rows if key(row) in chosen], [row for row in rows if key(row) not in chosen]
 
 
-def run_in_parallel(here: Iterator[Message], there: Iterator[object]) -> Iterator[Message]:
+def run_in_parallel[Message](here: Iterator[Message], there: Iterator[object]) -> Iterator[Message]:
     """Run the iterator `here` in this process and `there` in a forked one, and yield the items of `here`.
 
     Database connections are closed first, because two processes cannot share one.
@@ -168,9 +166,9 @@ def _run_in_child(steps: Iterator[object], parent: int) -> int:
     """Run `steps` in the forked process, stopping if `parent` dies, and return the exit code."""
     try:
         return int(any(os.getppid() != parent for _step in steps))
-    except (KeyboardInterrupt, SystemExit):  # The process was stopped, which is not a failure.
+    except KeyboardInterrupt, SystemExit:  # The process was stopped, which is not a failure.
         return 130
-    except (InterfaceError, OperationalError, psycopg.OperationalError):  # The parent process explains this error.
+    except InterfaceError, OperationalError, psycopg.OperationalError:  # The parent process explains this error.
         return os.EX_TEMPFAIL
     except BaseException:
         traceback.print_exc()

@@ -148,32 +148,32 @@ class DemoOrganization:
     short: str
     kind: str
     category: str
-    parent: "DemoOrganization | None" = None
+    parent: DemoOrganization | None = None
     size: int = 0  # The number of members.
     groups: int = 0
-    children: list["DemoOrganization"] = field(default_factory=list)
+    children: list[DemoOrganization] = field(default_factory=list)
 
-    def add(self, child: "DemoOrganization") -> "DemoOrganization":
+    def add(self, child: DemoOrganization) -> DemoOrganization:
         """Add `child` below this organisation, and return it."""
         child.parent = self
         self.children.append(child)
         return child
 
-    def all(self) -> Iterator["DemoOrganization"]:
+    def all(self) -> Iterator[DemoOrganization]:
         """Yield this organisation and all below it, parents first."""
         yield self
         for child in self.children:
             yield from child.all()
 
     @property
-    def above(self) -> "DemoOrganization":
+    def above(self) -> DemoOrganization:
         """The parent organisation. Raise LookupError for the district, which has none."""
         if self.parent is None:
             raise LookupError(self.name)
         return self.parent
 
     @property
-    def reviewer(self) -> "DemoOrganization":
+    def reviewer(self) -> DemoOrganization:
         """The nearest organisation above this branch that has a Party-building office."""
         return self.above.above if self.above.kind == "community" else self.above
 

@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.core.exceptions import ObjectDoesNotExist
 from django.db import IntegrityError, OperationalError
@@ -28,7 +28,7 @@ class SeedStep:
 
 
 # A stage has several series of steps. No series reads what another creates, so they can run in parallel.
-Stage: TypeAlias = Sequence[Sequence[SeedStep]]
+type Stage = Sequence[Sequence[SeedStep]]
 
 
 def share_stages(stages: Sequence[Stage]) -> tuple[list[SeedStep], list[SeedStep]]:

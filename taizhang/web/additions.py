@@ -11,7 +11,7 @@ from datetime import date
 from enum import Enum, auto
 from functools import cache
 from itertools import chain
-from typing import Any, Generic, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Model, QuerySet
@@ -36,8 +36,6 @@ from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest, identify_reader
 
-Row = TypeVar("Row")
-Subject = TypeVar("Subject")
 # For sources that read data written only by audited actions, which excludes drafts, notices, accounts and cases.
 FACTS = (ALL_FACTS,)
 # Like FACTS, for sources whose lines for a branch do not depend on other organisations' records or reviews.
@@ -87,7 +85,7 @@ class ToDo:
     # A cached line may outlive its request, so these two callbacks receive the to-do page's request (see
     # `decisions.py`).
     decide: Callable[[PageRequest], Decision | None] | None = field(default=None, compare=False, repr=False)
-    split: Callable[[PageRequest, slice], list["ToDo"]] | None = field(default=None, compare=False, repr=False)
+    split: Callable[[PageRequest, slice], list[ToDo]] | None = field(default=None, compare=False, repr=False)
 
     @property
     def count(self) -> int:
@@ -118,7 +116,7 @@ class ToDo:
 
 
 @dataclass(frozen=True, slots=True)
-class Lookup(Generic[Row]):
+class Lookup[Row]:
     """A small query, with a function that turns its rows into `ToDo` lines.
 
     The fields of the dataclass `row_type` name columns or annotations of `rows`. `describe` receives all rows, possibly
@@ -138,11 +136,11 @@ class Counted:
 
 
 Addition = ToDo | Lookup[Any]
-Source = Callable[[PageRequest, Subject], Iterable[Addition]]
+type Source[Subject] = Callable[[PageRequest, Subject], Iterable[Addition]]
 
 
 @dataclass(slots=True)
-class Slot(Generic[Subject]):
+class Slot[Subject]:
     """An extension point on a page, with the registered sources of its lines."""
 
     sources: dict[str, tuple[int, Source[Subject]]] = field(default_factory=dict)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import partial
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import UUID
 
 from django.db.models import QuerySet
@@ -25,8 +25,8 @@ from taizhang.web.ui.pages import PageRequest
 
 DEFAULT_ACTION = _("Review")
 ICON = "review"
-KINDS: dict[str, "DecisionKind"] = {}
-Rows: TypeAlias = "QuerySet[Any, Any] | Sequence[Any]"
+KINDS: dict[str, DecisionKind] = {}
+type Rows = QuerySet[Any, Any] | Sequence[Any]
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,12 +40,12 @@ class Decider:
     on: date
 
     @classmethod
-    def at(cls, request: PageRequest, desk: Desk) -> "Decider":
+    def at(cls, request: PageRequest, desk: Desk) -> Decider:
         """Build the `Decider` for the request's user, acting for the organisation of `desk`."""
         return cls.of(request, desk.place)
 
     @classmethod
-    def of(cls, request: PageRequest, place: Placement) -> "Decider":
+    def of(cls, request: PageRequest, place: Placement) -> Decider:
         """Build the `Decider` for the request's user at the organisation of `place`."""
         return cls(request.account.person_id, place.organization_id, place.path, place.parent_id is None, request.on)
 

@@ -51,12 +51,12 @@ class AnswerButton:
     needs_reason: bool = True
 
     @classmethod
-    def approve(cls, value: str, url: str = "", *, needs_reason: bool = False) -> "AnswerButton":
+    def approve(cls, value: str, url: str = "", *, needs_reason: bool = False) -> AnswerButton:
         """Build the "Approve" button."""
         return cls(pgettext("decision", "Approve"), value, url, needs_reason)
 
     @classmethod
-    def send_back(cls, value: str, url: str = "") -> "AnswerButton":
+    def send_back(cls, value: str, url: str = "") -> AnswerButton:
         """Build the "Send back" button, which requires a reason."""
         return cls(gettext("Send back"), value, url)
 

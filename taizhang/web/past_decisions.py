@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
@@ -14,7 +14,6 @@ from taizhang.core.inputs import Reason
 from taizhang.core.models import AuditEntry
 from taizhang.web.ui.pages import PageRequest
 
-M = TypeVar("M", bound=Model)
 APPROVED = pgettext_lazy("decided", "Approved")
 SENT_BACK = pgettext_lazy("decided", "Sent back")
 ANSWERED = pgettext_lazy("decided", "Answered")
@@ -24,7 +23,7 @@ SUBMITTED = pgettext_lazy("decided", "Submitted")
 VOTING_OPENED = pgettext_lazy("ballot", "Open voting")
 VOTING_CLOSED = pgettext_lazy("ballot", "Close voting")
 OBJECTION_ANSWERED = _("Answer to an objection")
-KINDS: dict[str, "PastKind"] = {}
+KINDS: dict[str, PastKind] = {}
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,7 +101,7 @@ def is_about(subjects: QuerySet[Any, Any], field: str = "pk") -> Q:
     return Q(Exists(subjects.filter(**{field: OuterRef("subject_id")})))
 
 
-def load_subjects(subjects: QuerySet[M, Any], entries: Sequence[AuditEntry]) -> list[tuple[AuditEntry, Any]]:
+def load_subjects[M: Model](subjects: QuerySet[M, Any], entries: Sequence[AuditEntry]) -> list[tuple[AuditEntry, Any]]:
     """Pair each audit entry with the row of `subjects` that it is about."""
     rows = subjects.in_bulk({entry.subject_id for entry in entries})
     return [(entry, rows[entry.subject_id]) for entry in entries]

@@ -19,7 +19,7 @@ from tests.support.servers import reserve_port
 pytestmark = pytest.mark.slow
 
 
-def taizhang(*words: str, **environment: str) -> "subprocess.CompletedProcess[str]":
+def taizhang(*words: str, **environment: str) -> subprocess.CompletedProcess[str]:
     command = [sys.executable, "-m", "taizhang.config.cli", *words]
     return subprocess.run(command, env={**os.environ, **environment}, capture_output=True, text=True)
 

@@ -14,7 +14,7 @@ from taizhang.config.messages import InstallationError
 from taizhang.config.postgres.server import SERVING_ROLE, SUPERUSER
 from tests.support import databases
 
-SUITABLE = Features(14, "UTF8", "C.UTF-8", ["btree_gist", "pg_trgm"])
+SUITABLE = Features(15, "UTF8", "C.UTF-8", ["btree_gist", "pg_trgm"])
 
 
 def list_problems(features: Features) -> list[str]:

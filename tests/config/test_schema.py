@@ -84,7 +84,7 @@ def test_a_second_migration_waits_for_the_first_notes_one_state_and_warns_of_a_s
         assert connection.execute(f"SELECT migrations FROM {TABLE}").fetchall() == [(expected_state(),)]
 
 
-def migrate(owner: str, **more: str) -> "subprocess.CompletedProcess[str]":
+def migrate(owner: str, **more: str) -> subprocess.CompletedProcess[str]:
     """Migrates from another process, as `owner`, who serves too unless `more` says otherwise."""
     addresses = {"TAIZHANG_DATABASE_URL": owner, "TAIZHANG_OWNER_URL": owner}
     command = [sys.executable, "-m", "taizhang.config.cli", "migrate", "--quiet"]

@@ -36,7 +36,7 @@ Start = Callable[..., "subprocess.Popen[str]"]
 class SharedServer:
     """A server for several tests, with the first line that it printed and the address at which it listens."""
 
-    process: "subprocess.Popen[str]"
+    process: subprocess.Popen[str]
     home: Path
     first_line: str
     address: str
@@ -100,7 +100,7 @@ def without_jobs(shared_database: str, tmp_path_factory: pytest.TempPathFactory)
         yield SharedServer(process, home, first_line, read_address(process))
 
 
-def read_address(process: "subprocess.Popen[str]") -> str:
+def read_address(process: subprocess.Popen[str]) -> str:
     """Wait until the server says where it listens."""
     return next(found[1] for line in process.stdout if (found := re.search(r"http://(\S+?)/", line)))
 
@@ -111,11 +111,11 @@ def ask(address: str, path: str) -> int:
     return connection.getresponse().status
 
 
-def find_workers(process: "subprocess.Popen[str]") -> list[psutil.Process]:
+def find_workers(process: subprocess.Popen[str]) -> list[psutil.Process]:
     return [child for child in psutil.Process(process.pid).children() if is_running(child) and is_job_worker(child)]
 
 
-def wait_for_supervision(process: "subprocess.Popen[str]", workers: int = WORKERS) -> None:
+def wait_for_supervision(process: subprocess.Popen[str], workers: int = WORKERS) -> None:
     """Wait until the server has started all that it wants to: it replaces a killed child only after that."""
     parent = psutil.Process(process.pid)
     wait_until(lambda: len(parent.children()) >= workers)

@@ -18,7 +18,7 @@ SESSIONS = "FROM pg_stat_activity WHERE datname = %s AND usename = %s"
 
 
 @pytest.fixture
-def worker(own_database: str) -> Iterator["subprocess.Popen[str]"]:
+def worker(own_database: str) -> Iterator[subprocess.Popen[str]]:
     """`taizhang work`, which has signed in to the database `own_database`."""
     environment = {**os.environ, "TAIZHANG_DATABASE_URL": databases.server().dsn(SERVING_ROLE, own_database)}
     command = [sys.executable, "-m", "taizhang.config.cli", "work"]

@@ -82,7 +82,7 @@ def list_changed_files(root: Path) -> list[str] | None:
         try:
             tracked = _git(root, "diff", "--name-only", "--no-renames", "-z", "--merge-base", branch, "--")
             return [*tracked, *_git(root, "ls-files", "--others", "--exclude-standard", "-z")]
-        except (subprocess.CalledProcessError, FileNotFoundError):
+        except subprocess.CalledProcessError, FileNotFoundError:
             continue
     return None
 

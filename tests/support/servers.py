@@ -22,7 +22,7 @@ RESERVED: list[socket.socket] = []
 class Served:
     """A serving process on a port of its own."""
 
-    process: "subprocess.Popen[str]"
+    process: subprocess.Popen[str]
     port: int
 
     def ask(self, address: str, **headers: str) -> HTTPResponse:
@@ -60,7 +60,7 @@ def empty_folder(parent: Path | None = None) -> Iterator[Path]:
         PostgresServer(Path(folder)).halt()
 
 
-def start_taizhang(home: Path, *words: str, stdout=None, stderr=None, **variables: str) -> "subprocess.Popen[str]":
+def start_taizhang(home: Path, *words: str, stdout=None, stderr=None, **variables: str) -> subprocess.Popen[str]:
     """A command of the program on a data folder, with the real settings."""
     environment = {**os.environ, "TAIZHANG_HOME": str(home), **variables}
     for name in ("DJANGO_SETTINGS_MODULE", "TAIZHANG_POOL"):  # importing the WSGI application sets the second

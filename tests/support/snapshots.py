@@ -7,7 +7,7 @@ import pickle
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from functools import partial, wraps
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 from django.db import connection, transaction
@@ -16,7 +16,6 @@ from taizhang.core import actions
 from tests.support.plugins.page_cache import clear_caches
 from tests.support.plugins.repeatable import building_shared_data
 
-T = TypeVar("T")
 # Every sequence of the schema with its table and column.
 _SEQUENCES = """
 SELECT sequence.oid::regclass::text, refobjid::regclass::text, attname
@@ -51,7 +50,7 @@ _snapshots: dict[object, Snapshot] = {}
 _base: Base | None = None
 
 
-def built_once(build: Callable[..., T]) -> Callable[..., T]:
+def built_once[T](build: Callable[..., T]) -> Callable[..., T]:
     """Decorate a function or a fixture with `once_built`. Its arguments must be picklable, and it must not change them.
 
     It must change nothing but the database, because its other effects would happen in the first test only.
@@ -65,7 +64,7 @@ def built_once(build: Callable[..., T]) -> Callable[..., T]:
     return build_or_copy
 
 
-def once_built(name: str, build: Callable[[], T], arguments: object = None) -> T:
+def once_built[T](name: str, build: Callable[[], T], arguments: object = None) -> T:
     """Return what `build` returns. From the second time on, its rows are copied and its result is unpickled.
 
     It is simply called if the test has written rows of its own. The same holds inside an action, whose audit entries

@@ -94,13 +94,13 @@ def is_answered(port: int, address: str) -> bool:
     try:
         connection.request("GET", address)
         return connection.getresponse().status == HTTPStatus.OK
-    except (OSError, HTTPException):
+    except OSError, HTTPException:
         return False
     finally:
         connection.close()
 
 
-def _pause(server: "subprocess.Popen[bytes]", began: float) -> None:
+def _pause(server: subprocess.Popen[bytes], began: float) -> None:
     if server.poll() is not None or time.monotonic() - began > PATIENCE:
         raise RuntimeError("The demo was not completed; the lines above say why.")
     time.sleep(PAUSE)

@@ -79,7 +79,7 @@ def measure_drafting() -> Figure:
     return Figure(DRAFTING, median(seconds), "s", at_most=5, note=note)
 
 
-def _documents() -> Iterator["Document"]:
+def _documents() -> Iterator[Document]:
     """The report of April of each village and community, in turn."""
     from datetime import date
 
@@ -98,7 +98,7 @@ def _documents() -> Iterator["Document"]:
         yield compose_document(kind, draft_points(kind.wording, kind.outline, scope), scope)[0]
 
 
-def _timed(write: Callable[["Document"], bytes], documents: list["Document"]) -> tuple[list[bytes], float]:
+def _timed(write: Callable[[Document], bytes], documents: list[Document]) -> tuple[list[bytes], float]:
     """What a writer makes of the documents, and the seconds it took."""
     began = perf_counter()
     made = [write(document) for document in documents]

@@ -34,7 +34,7 @@ def read_position(receiver: Receiver) -> Position:
     beginning = Position(str(receiver))
     try:
         position = Position(**json.loads(_find_file().read_text("utf-8")))
-    except (FileNotFoundError, TypeError, ValueError):
+    except FileNotFoundError, TypeError, ValueError:
         return beginning
     is_in_trail = not position.number or AuditEntry.objects.filter(number=position.number, hash=position.hash).exists()
     return position if position.receiver == beginning.receiver and is_in_trail else beginning

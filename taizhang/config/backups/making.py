@@ -9,7 +9,6 @@ from datetime import UTC, datetime
 from importlib.metadata import version
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import TypeVar
 
 import psycopg
 from psycopg import sql
@@ -40,8 +39,6 @@ SKIPPED_UPLOADS = ("archives", "imports", "evidence/.arriving", "evidence/.disca
 SUFFIX = ".backup"
 HAS_TABLE = "SELECT FROM pg_tables WHERE schemaname = %s AND tablename = %s"
 UNWRITABLE = (errno.EROFS, errno.ENOSPC, errno.EDQUOT)
-
-Value = TypeVar("Value")
 
 
 def back_up(folder: Path, keys: Keys, place: Path, key_file: Path) -> Path:
@@ -185,7 +182,7 @@ def _describe(folder: Path, dump: Spool, major: int, made_at: datetime) -> Manif
 
 
 @contextmanager
-def _if_writable(guard: AbstractContextManager[Value]) -> Iterator[Value | None]:
+def _if_writable[Value](guard: AbstractContextManager[Value]) -> Iterator[Value | None]:
     """Enter the context manager `guard` and yield its value, or yield None if the disk is full or read-only."""
     with ExitStack() as stack:
         try:

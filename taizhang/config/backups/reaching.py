@@ -33,7 +33,7 @@ def _start_in_place(folder: Path) -> bool:
         ensure_running(folder)
     except PermissionError:
         raise  # The command runs as the wrong account, so a copy would fail too.
-    except (OSError, CannotStart):
+    except OSError, CannotStart:
         return False
     return True
 

@@ -23,7 +23,7 @@ def read_last_backup(folder: Path) -> datetime | None:
     """Return the time of this district's newest backup, None if none is known."""
     try:
         return datetime.fromisoformat(_find_record(folder).read_text())
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return None
 
 

@@ -114,7 +114,7 @@ class BackupFolder:
                 stream = DECOMPRESSORS[path.suffix](file) if path.suffix in DECOMPRESSORS else file
                 yield stream
                 stream.read()  # Read to the end, where the checksum is verified.
-        except (EOFError, ValueError, gzip.BadGzipFile, lzma.LZMAError, zlib.error):
+        except EOFError, ValueError, gzip.BadGzipFile, lzma.LZMAError, zlib.error:
             raise DamagedBackup(path) from None
 
     def _decrypt(self, path: Path) -> Iterator[bytes]:

@@ -52,7 +52,7 @@ def run(options: Namespace) -> None:
         _print_table(_calculate(options, viewer))
 
 
-def _calculate(options: Namespace, viewer: "Viewer") -> "Grid":
+def _calculate(options: Namespace, viewer: Viewer) -> Grid:
     from taizhang.domain.indicators.catalogue import Catalogue
     from taizhang.domain.indicators.parameters import Parameters, read_days
     from taizhang.domain.indicators.tables import build_table
@@ -64,7 +64,7 @@ def _calculate(options: Namespace, viewer: "Viewer") -> "Grid":
     return Grid(build_table(parameters.read_query(Catalogue(viewer.on, named_on=day), viewer, place), viewer))
 
 
-def _find_place(code: str, on: date) -> "Placement":
+def _find_place(code: str, on: date) -> Placement:
     """Find the organisation with `code`, or the root of the tree if `code` is empty."""
     from taizhang.domain.assessments.queries import require_organization
     from taizhang.domain.orgs.models import Placement
@@ -78,7 +78,7 @@ def _find_place(code: str, on: date) -> "Placement":
     return find_nearest_place(tops.pop(), on)
 
 
-def _print_table(grid: "Grid") -> None:
+def _print_table(grid: Grid) -> None:
     from taizhang.web.indicators.headings import list_flat_headings
 
     print(grid.corner, *list_flat_headings(grid), sep="\t")
@@ -88,7 +88,7 @@ def _print_table(grid: "Grid") -> None:
     print(grid.scope, *grid.list_footnotes(), sep="\n", file=sys.stderr)
 
 
-def _print_catalogue(viewer: "Viewer", *, as_json: bool) -> None:
+def _print_catalogue(viewer: Viewer, *, as_json: bool) -> None:
     from taizhang.domain.indicators.catalogue import Catalogue
     from taizhang.web.api.indicators import describe_catalogue
 

@@ -47,7 +47,7 @@ def run(options: Namespace) -> int:
     return int(not all(figure.holds for figure in calculated))
 
 
-def _counted(figures: "Sequence[Figure]", *, as_json: bool) -> None:
+def _counted(figures: Sequence[Figure], *, as_json: bool) -> None:
     """Print the calculated figures without comparisons, for a district that has published none."""
     if as_json:
         print(json.dumps([{"id": figure.printed.id, "value": figure.value} for figure in figures]))
@@ -56,11 +56,11 @@ def _counted(figures: "Sequence[Figure]", *, as_json: bool) -> None:
         print(f"{figure.printed.id:<36} {_write(figure):>12}{_explain(figure)}")
 
 
-def _write(figure: "Figure") -> str:
+def _write(figure: Figure) -> str:
     return "—" if figure.value is None else str(figure.value)
 
 
-def _explain(figure: "Figure") -> str:
+def _explain(figure: Figure) -> str:
     """Return the reason why a figure has no value, or "" if it has one."""
     from django.utils.translation import gettext
 

@@ -64,7 +64,7 @@ def run(options: Namespace) -> int:
     return int(bool(problems))
 
 
-def _describe_trial(trial: "Trial") -> Iterator[str]:
+def _describe_trial(trial: Trial) -> Iterator[str]:
     """Yield the text of a scheme's fairness trial: its tables of scores, its summary and its warnings.
 
     Each table has a row for each model of behaviour and a column for each circumstance.
@@ -85,7 +85,7 @@ def _pad(text: str) -> str:
     return text + " " * max(1, CELL_WIDTH - width)
 
 
-def _serialize_trial(trial: "Trial") -> dict[str, Any]:
+def _serialize_trial(trial: Trial) -> dict[str, Any]:
     from taizhang.kernel.scoring import shown
 
     scores = [
@@ -103,7 +103,7 @@ def _serialize_trial(trial: "Trial") -> dict[str, Any]:
     return {"scores": scores, "warnings": [asdict(warning) for warning in trial.warnings]}
 
 
-def _describe_vetoes(scheme: "Scheme") -> Iterator[str]:
+def _describe_vetoes(scheme: Scheme) -> Iterator[str]:
     """Yield a sentence for each veto of `scheme` that says when the veto limits an organisation's grade.
 
     Add a warning if the veto is triggered by a measure that counts in the organisation's favour.

@@ -120,7 +120,7 @@ def check_time_zone(name: str) -> Remark:
     """Check that this machine knows the district's time zone."""
     try:
         ZoneInfo(name)
-    except (ZoneInfoNotFoundError, ValueError):
+    except ZoneInfoNotFoundError, ValueError:
         remark = failed(
             MACHINE,
             N_("This machine does not recognise the time zone {zone}."),
@@ -190,7 +190,7 @@ def _key(path: Path, name: str, used: bool) -> Remark | None:
 def _readable(path: Path, name: str) -> Remark | None:
     try:
         length = len(bytes.fromhex(path.read_text("ascii")))
-    except (ValueError, OSError):
+    except ValueError, OSError:
         length = 0
     if length == KEY_LENGTHS[name]:
         return None

@@ -68,7 +68,7 @@ def run_client(command: list[Any], address: str = "") -> None:
         raise ClientFailed(command[0], result.stderr)
 
 
-def stream_client(command: list[Any], address: str, target: "SupportsWrite[bytes]") -> None:
+def stream_client(command: list[Any], address: str, target: SupportsWrite[bytes]) -> None:
     """Run a PostgreSQL client program and copy its output to `target`. Raise `ClientFailed` if it fails."""
     environment = client_environment(address)
     pipe = subprocess.PIPE

@@ -104,7 +104,7 @@ def choose_account(binaries: Binaries, *, namespaces: bool | None = None) -> Ser
     identity: dict[str, Any] = {"user": NOBODY, "group": NOBODY, "extra_groups": []}
     try:
         subprocess.run([binaries / "postgres", "-V"], capture_output=True, check=True, **identity)
-    except (PermissionError, subprocess.CalledProcessError):
+    except PermissionError, subprocess.CalledProcessError:
         sentence = N_(
             "PostgreSQL does not run as root, and other accounts cannot open {folder}. Move Taizhang to a folder such "
             "as /opt, and run it under an ordinary account."
@@ -399,7 +399,7 @@ def _read_lock_pid(lock: Path) -> int | None:
     """Return the process id in a PostgreSQL lock file, whether or not the process is alive."""
     try:
         return int(lock.read_text().split("\n", 1)[0])
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return None
 
 

@@ -7,17 +7,16 @@ from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextvars import ContextVar
 from time import monotonic
-from typing import Any, TypeVar
+from typing import Any
 
 LAST_DATA_RECEIVED = struct.Struct("52xI")  # The field tcpi_last_data_recv of Linux's struct tcp_info, in milliseconds.
-Result = TypeVar("Result")
 seconds_waited: ContextVar[float] = ContextVar("seconds_waited", default=0.0)
 
 
 class TimedThreadPool(ThreadPoolExecutor):
     """A pool whose tasks can read in `seconds_waited` how long they were in its queue."""
 
-    def submit(self, task: Callable[..., Result], /, *args: Any, **kwargs: Any) -> Future[Result]:
+    def submit[Result](self, task: Callable[..., Result], /, *args: Any, **kwargs: Any) -> Future[Result]:
         """Add a task to the queue."""
         queued_at = monotonic()
 

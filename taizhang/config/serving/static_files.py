@@ -38,7 +38,7 @@ def current_static_state() -> str:
 def _is_complete(manifest: Path) -> bool:
     try:
         names = json.loads(manifest.read_bytes())["paths"].values()
-    except (FileNotFoundError, KeyError, ValueError):
+    except FileNotFoundError, KeyError, ValueError:
         return False
     return bool(names) and all((manifest.parent / name).exists() for name in names)
 

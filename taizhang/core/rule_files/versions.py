@@ -4,13 +4,11 @@ Published versions never change, and their numbers rise.
 """
 
 from datetime import date, timedelta
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from django.db.models import Max, Model, QuerySet
 
 from taizhang.kernel.errors import N_, Refused
-
-M = TypeVar("M", bound=Model)
 
 FARTHEST_START = timedelta(days=5 * 366)  # The length of a committee's term of office.
 
@@ -31,12 +29,12 @@ class VersionFile(Protocol):
         """The hash of the file's content."""
 
 
-def find_published(versions: QuerySet[M], file: VersionFile) -> M | None:
+def find_published[M: Model](versions: QuerySet[M], file: VersionFile) -> M | None:
     """Return the version with the code, number and content of `file`, or None if it has not been published."""
     return versions.filter(code=file.code, version=file.version, sha256=file.sha256).first()
 
 
-def require_free_number(versions: QuerySet[M], file: VersionFile, *, code: str) -> None:
+def require_free_number[M: Model](versions: QuerySet[M], file: VersionFile, *, code: str) -> None:
     """Refuse `file` if its code and version number have already been published."""
     if versions.filter(code=file.code, version=file.version).exists():
         raise Refused(
@@ -51,7 +49,7 @@ def require_free_number(versions: QuerySet[M], file: VersionFile, *, code: str) 
         )
 
 
-def require_highest_number(versions: QuerySet[M], file: VersionFile, *, code: str) -> None:
+def require_highest_number[M: Model](versions: QuerySet[M], file: VersionFile, *, code: str) -> None:
     """Refuse `file` unless its version number is higher than all published ones with its code."""
     latest = versions.filter(code=file.code).aggregate(latest=Max("version"))["latest"]
     if latest is not None and file.version <= latest:

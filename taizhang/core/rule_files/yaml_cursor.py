@@ -1,19 +1,16 @@
 """Read and validate the values of a YAML rule file through a `Cursor`, which logs every problem."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from taizhang.core.rule_files.yaml_syntax import FileRefused, ProblemLog, YamlItem, read_yaml
 from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.text.suggestions import choose_remedy, find_nearest
 
-T = TypeVar("T")
 _WHOLE = re.compile(r"[-+]?[0-9]{1,18}")
 # Optional texts, end dates and lists, for which an empty value simply means none. Every other key has a default, so an
 # empty value would be ambiguous: it might mean the default, or have been forgotten.
@@ -129,7 +126,7 @@ class Cursor:
         """Return the value as a plain dict without line numbers, as the parsers in `taizhang.kernel` expect."""
         return {key: cursor.plain() for key, cursor in self.entries().items()}
 
-    def by(self, read: Callable[[], T]) -> T | None:
+    def by[T](self, read: Callable[[], T]) -> T | None:
         """Call the parser `read` and return its result. Return None if the value is missing or the parser refuses.
 
         A refusal is logged at this cursor's position.
@@ -143,7 +140,7 @@ class Cursor:
     def _is(self, kind: type) -> bool:
         return self.item is not None and isinstance(self.item.value, kind)
 
-    def _value(self, kind: type[T], expected: str, otherwise: T) -> T:
+    def _value[T](self, kind: type[T], expected: str, otherwise: T) -> T:
         """Return the value if it has the type `kind`, and else `otherwise`.
 
         A wrong type is logged here. A missing value has already been logged by `keys`.
@@ -194,7 +191,7 @@ def _unlisted(cursor: Cursor, name: str, known: Collection[str], rule: str, code
     cursor.problem(rule, choose_remedy(near, known), code=code, name=name, near=near, known=list(known))
 
 
-def read_file(path: Path, read: Callable[[Cursor], T | None], refusal: type[FileRefused]) -> T:
+def read_file[T](path: Path, read: Callable[[Cursor], T | None], refusal: type[FileRefused]) -> T:
     """Parse a YAML rule file with `read`. If it has problems, raise `refusal` with the line and path of each."""
     log = ProblemLog(str(path), kind=refusal.kind)
     item = read_yaml(path, log)

@@ -5,8 +5,6 @@
 looks for common typing mistakes, such as the full-width ("wide") punctuation of Chinese keyboards.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -15,7 +15,7 @@ table changes whose cached values were used to build its queryset.
 from collections.abc import Callable, Sequence, Set
 from contextlib import suppress
 from hashlib import sha256
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 from django.core.cache import caches
 from django.db import connection
@@ -25,8 +25,8 @@ from taizhang.core.cache import are_current, is_caching, watch_reads
 from taizhang.core.cache_states import States
 from taizhang.core.statements.arguments import STAND_IN, NotPreparable, Parameters, find_shape
 
-Select: TypeAlias = Callable[[Any], QuerySet[Any, Any]]
-Rows: TypeAlias = list[tuple[Any, ...]]
+type Select = Callable[[Any], QuerySet[Any, Any]]
+type Rows = list[tuple[Any, ...]]
 
 LONGEST_SQL = 100_000  # The most characters of SQL, which is limited because it stays in memory.
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any, Concatenate, ParamSpec, Self
+from typing import Any, Concatenate, Self
 
 from django.db.models import IntegerField, Model, QuerySet, Subquery, Value
 
@@ -10,7 +10,6 @@ from taizhang.core.statements import execution
 from taizhang.core.statements.instances import build_instances, select_columns
 from taizhang.core.statements.writing import Steps, build_queryset
 
-P = ParamSpec("P")
 Rows = QuerySet[Any, Any]
 
 
@@ -24,7 +23,7 @@ class Statement:
     steps: Steps
     related: tuple[str, ...] = ()
 
-    def then(self, refine: Callable[Concatenate[Any, P], Any], *arguments: P.args, **named: P.kwargs) -> Self:
+    def then[**P](self, refine: Callable[Concatenate[Any, P], Any], *arguments: P.args, **named: P.kwargs) -> Self:
         """Return a statement with the further step `refine(queryset, *arguments)`, which returns a queryset."""
         if named:
             raise TypeError("Pass the arguments of a statement by position.")
@@ -110,7 +109,7 @@ class _RowCount(Subquery):
     empty_result_set_value = 0
 
 
-def prepare(select: Callable[P, Any], *arguments: P.args, **named: P.kwargs) -> Statement:
+def prepare[**P](select: Callable[P, Any], *arguments: P.args, **named: P.kwargs) -> Statement:
     """Create a `Statement` for the queryset `select(*arguments)`.
 
     Because the SQL is cached, `select` may depend only on its arguments and on cached rules.

@@ -25,7 +25,7 @@ class RowLog:
         """Record that the row `key` of `model` was added."""
         self._added[model].append(key)
 
-    def watch(self, model: type[models.Model], keys: Iterable[UUID], new: "models.QuerySet[Any] | None" = None) -> None:
+    def watch(self, model: type[models.Model], keys: Iterable[UUID], new: models.QuerySet[Any] | None = None) -> None:
         """Store the current values of the rows `keys`, before the action changes them.
 
         The queryset `new` is evaluated when the changes are listed. Any rows that it finds besides `keys` count as
@@ -74,7 +74,7 @@ def log_rows() -> Iterator[RowLog]:
         _current.reset(token)
 
 
-def watch(rows: "models.QuerySet[Any]", *, new: bool = False) -> None:
+def watch(rows: models.QuerySet[Any], *, new: bool = False) -> None:
     """Record the current values of `rows`, so that a coming change or deletion can be undone.
 
     With `new`, the queryset is evaluated again at the end, and any additional rows count as added. That is needed for

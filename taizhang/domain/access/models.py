@@ -3,7 +3,7 @@
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 from hashlib import sha256
-from typing import Any, ClassVar, Self, TypeAlias
+from typing import Any, ClassVar, Self
 
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
 from django.contrib.auth.hashers import check_password, make_password
@@ -27,17 +27,17 @@ from taizhang.kernel.ids import uuid7
 LONGEST_LIFE = timedelta(days=366)  # The longest validity of an API key.
 # The validity of a recovery request, and of the code that replaces a forgotten password.
 RECOVERY_LIFETIME = timedelta(days=3)
-PlacedGrant: TypeAlias = "WithAnnotations[Grant, PlaceColumns]"
+type PlacedGrant = WithAnnotations[Grant, PlaceColumns]
 
 
 class AccountManager(BaseUserManager["Account"]):
     """The manager of accounts, which always loads the person too, because every page shows both."""
 
-    def get_queryset(self) -> models.QuerySet["Account"]:
+    def get_queryset(self) -> models.QuerySet[Account]:
         """Accounts with their people, in one query."""
         return super().get_queryset().select_related("person")
 
-    def get_by_natural_key(self, username: str | None) -> "Account":
+    def get_by_natural_key(self, username: str | None) -> Account:
         """Return the account with a username, ignoring case."""
         return self.get(username__iexact=username)
 
@@ -57,7 +57,7 @@ class Account(AbstractBaseUser):
     objects: ClassVar[AccountManager] = AccountManager()
 
     # The API key of the current request, if any. It limits the account's permissions to its own.
-    key: "Key | None" = None
+    key: Key | None = None
 
     USERNAME_FIELD = "username"
     EMAIL_FIELD = "email"

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import reduce
 from operator import or_
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 from uuid import UUID
 
 from django.contrib.auth.models import AnonymousUser
@@ -37,7 +37,6 @@ from taizhang.domain.orgs.names import find_last_places
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
-Rows = TypeVar("Rows", bound=QuerySet[Any])
 # The columns, in the order of the arguments of `HeldGrant.of`.
 GRANT = ("role", "organization", "org_name", "org_path", "reach")
 # A hash of all rows that `_select_grants` can read for the person of an account.
@@ -98,7 +97,7 @@ class Scope:
         """Whether the scope includes every organisation of the installation, so paths need no checking."""
         return self.everything and len(district_codes()) == 1
 
-    def limit_to(self, path: str) -> "Scope":
+    def limit_to(self, path: str) -> Scope:
         """Return the part of this scope that lies at or below `path`."""
         return Scope(tuple(inner for part in self.paths if (inner := _intersect(part, path)) is not None))
 
@@ -119,7 +118,7 @@ class HeldGrant:
     part: GrantedArea
 
     @classmethod
-    def of(cls, role: str, organization_id: UUID | str, name: str, path: str, reach: str) -> "HeldGrant":
+    def of(cls, role: str, organization_id: UUID | str, name: str, path: str, reach: str) -> HeldGrant:
         """Build a grant from database values."""
         return cls(Role(role), UUID(str(organization_id)), name, GrantedArea(path, Reach(reach)))
 
@@ -231,7 +230,9 @@ def may(
     return any(where.covers(place.path) for place in find_last_places([organization_id], on).values())
 
 
-def within(queryset: Rows, account: Account | AnonymousUser, permission: Permission, *, on: date) -> Rows:
+def within[Rows: QuerySet[Any]](
+    queryset: Rows, account: Account | AnonymousUser, permission: Permission, *, on: date
+) -> Rows:
     """Filter `queryset` to the organisations over which `account` holds `permission` on the day `on`.
 
     A `PlacedQuerySet` is filtered by the tree path of each row's organisation, which is annotated as of `on` unless it

@@ -150,7 +150,7 @@ def read_greys(sha256: str, side: int = CLOSER_LOOK_SIDE) -> Sequence[int] | Non
         with Image.open(store.get_stored_path(sha256)) as image:
             image.draft("L", (side, side))  # This decodes a photo no larger than necessary.
             return image.convert("L").resize((side, side), Image.Resampling.BOX).tobytes()
-    except (OSError, ValueError, SyntaxError):
+    except OSError, ValueError, SyntaxError:
         return None
 
 

@@ -1,6 +1,6 @@
 """Anomalies in records, and what people wrote about them."""
 
-from typing import Self, TypeAlias
+from typing import Self
 
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, Subquery, Value
@@ -12,7 +12,7 @@ from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQueryS
 from taizhang.domain.records.models import ACTIVE_STATES, Activity
 from taizhang.kernel.ids import uuid7
 
-PlacedAnomaly: TypeAlias = "WithAnnotations[Anomaly, PlaceColumns]"
+type PlacedAnomaly = WithAnnotations[Anomaly, PlaceColumns]
 
 
 class AnomalyKind(models.TextChoices):

@@ -15,7 +15,6 @@ from datetime import timedelta
 from pathlib import Path
 from threading import Thread
 from time import monotonic
-from typing import TypeVar
 from zipfile import ZipFile
 
 from django.db import connection, transaction
@@ -44,7 +43,6 @@ from taizhang.kernel.ids import uuid7
 
 LARGE = 16  # From this number of organisations on, starting worker processes is worthwhile.
 
-T = TypeVar("T")
 
 log = logging.getLogger(__name__)
 
@@ -158,7 +156,7 @@ class ArchiveBuild:
                 catalogue.add_omission(self.plan.top.place.name, gettext("Organisations"), omission)
         return catalogue.tally
 
-    def _read_folders(self, read: Callable[[Folder], T]) -> Generator[T, None, None]:
+    def _read_folders[T](self, read: Callable[[Folder], T]) -> Generator[T]:
         yield from (map_in_processes if self.is_large else map)(read, self.plan.wanted)
 
     def _advance(self, done: int) -> None:

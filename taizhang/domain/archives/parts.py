@@ -20,7 +20,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
 
 NOT_PERMITTED = _("The person who made this archive does not have permission to view it.")
-PARTS: Registry[str, "Part"] = Registry("provide_archive_parts")
+PARTS: Registry[str, Part] = Registry("provide_archive_parts")
 
 
 @dataclass(frozen=True, slots=True)

@@ -95,5 +95,5 @@ def _is_in_trail(head: bytes) -> bool:
     try:
         entry = json.loads(head)
         return AuditEntry.objects.filter(number=int(entry["number"]), hash=str(entry["hash"])).exists()
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         return False

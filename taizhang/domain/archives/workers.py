@@ -11,21 +11,18 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import BrokenExecutor, Future, ProcessPoolExecutor
 from threading import Thread
-from typing import TypeVar
 
 import django
 from django.db import connection
 
 from taizhang.kernel.system.stack import call_with_room
 
-Task = TypeVar("Task")
-Answer = TypeVar("Answer")
 PROCESSES = 2
 AHEAD = 64  # The most results that may wait in memory for a slow earlier one, such as that of the district.
 NICENESS = 5
 
 
-def map_in_processes(function: Callable[[Task], Answer], tasks: Iterable[Task]) -> Iterator[Answer]:
+def map_in_processes[Task, Answer](function: Callable[[Task], Answer], tasks: Iterable[Task]) -> Iterator[Answer]:
     """Apply `function` to `tasks` in worker processes, and yield the results in order.
 
     Unlike `Executor.map`, this holds only a limited number of results in memory.

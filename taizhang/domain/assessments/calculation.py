@@ -1,7 +1,5 @@
 """Calculate a period's assessment results, store them with a snapshot of their facts, and recalculate them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace

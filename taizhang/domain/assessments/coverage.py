@@ -1,7 +1,5 @@
 """Find which organisations lack the data that people must supply for a score, such as a visit or votes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Set
 from dataclasses import dataclass, replace
 from functools import lru_cache

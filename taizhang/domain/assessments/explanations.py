@@ -1,7 +1,5 @@
 """Explain scores down to the records behind them, for commands and the API."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from typing import Any

@@ -1,6 +1,6 @@
 """Store schemes, assessments with their results, marks, objections, overrides and review meetings."""
 
-from typing import Self, TypeAlias
+from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
@@ -14,7 +14,7 @@ from taizhang.domain.orgs.models import Organization, Person, PlaceColumns, Plac
 from taizhang.domain.reviews.objections import AWAITS_ANSWER, IS_ANSWERED_BY_ANOTHER, BaseObjection
 from taizhang.kernel.ids import uuid7
 
-PlacedReviewMeeting: TypeAlias = "WithAnnotations[ReviewMeeting, PlaceColumns]"
+type PlacedReviewMeeting = WithAnnotations[ReviewMeeting, PlaceColumns]
 
 
 class SchemeVersionQuerySet(AppendOnlyQuerySet["SchemeVersion"]):
@@ -192,7 +192,7 @@ class SchemeDraft(BaseModel):
 class MarkQuerySet(PlacedQuerySet["Mark"]):
     """Queries over `Mark` rows."""
 
-    def active(self) -> "MarkQuerySet":
+    def active(self) -> MarkQuerySet:
         """Return the marks that were not revoked."""
         return self.filter(taken_back_at__isnull=True)
 
@@ -234,7 +234,7 @@ class Mark(BaseModel):
 class ObjectionQuerySet(PlacedQuerySet["Objection"]):
     """Queries over objections to scores."""
 
-    def waiting(self) -> "ObjectionQuerySet":
+    def waiting(self) -> ObjectionQuerySet:
         """Return the objections that are neither answered nor withdrawn."""
         return self.filter(AWAITS_ANSWER)
 
@@ -276,7 +276,7 @@ class Deviation(models.TextChoices):
 class OverrideQuerySet(models.QuerySet["Override"]):
     """Queries over `Override` rows."""
 
-    def waiting(self) -> "OverrideQuerySet":
+    def waiting(self) -> OverrideQuerySet:
         """Return the overrides that are neither confirmed nor rejected yet."""
         return self.filter(confirmed_at__isnull=True, rejected_at__isnull=True)
 
@@ -445,7 +445,7 @@ class Purpose(models.TextChoices):
 class UseQuerySet(PlacedQuerySet["Use"]):
     """Queries over the recorded uses of assessment results."""
 
-    def active(self) -> "UseQuerySet":
+    def active(self) -> UseQuerySet:
         """Return the uses of results that were not revoked."""
         return self.filter(taken_back_at__isnull=True)
 

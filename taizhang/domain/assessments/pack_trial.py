@@ -1,7 +1,5 @@
 """Simulate a rule pack over a year: plan the duties that it would have issued, and find those that were met."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date

@@ -1,7 +1,5 @@
 """Find the scheme, the organisation and the results that a command asks about."""
 
-from __future__ import annotations
-
 from django.db.models import F, QuerySet
 
 from taizhang.domain.assessments.models import Assessment, Result

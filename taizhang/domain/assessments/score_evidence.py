@@ -1,7 +1,5 @@
 """Find the duties, records and marks behind a score."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date

@@ -1,7 +1,5 @@
 """List all organisations' scores in a period, one line each, for commands and the API."""
 
-from __future__ import annotations
-
 from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory

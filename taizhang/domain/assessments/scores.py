@@ -391,7 +391,7 @@ def _list_closed_marks(path: str, version: SchemeVersion, period: Period) -> lis
     return [PlacedMark(*row) for row in rows.exclude(path=path).values_list(*PlacedMark._fields)]
 
 
-def _list_live_marks(path: str, scheme: Scheme, fact_table: "FactTable", period: Period) -> list[PlacedMark]:
+def _list_live_marks(path: str, scheme: Scheme, fact_table: FactTable, period: Period) -> list[PlacedMark]:
     lines = calculate_lines(scheme, fact_table, period)
     return [
         PlacedMark(line.path, line.units, line.grade)
@@ -421,7 +421,7 @@ def _mean(rollup: Any, place: int) -> MeanMark:
     return MeanMark(int(rollup.marked[place]), units if units >= 0 else None)
 
 
-def _mean_of(scheme: Scheme | None, fact_table: "FactTable", path: str, month: Period) -> int | None:
+def _mean_of(scheme: Scheme | None, fact_table: FactTable, path: str, month: Period) -> int | None:
     """Return the mean score of `month` at or below `path`, or None without a scheme or scores."""
     if scheme is None or path not in fact_table.paths:
         return None

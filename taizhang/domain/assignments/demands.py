@@ -50,7 +50,7 @@ class OpenDemand:
         """Whether any of the demanded rows has been dealt with."""
         return any(not made.rows <= self.open_rows for made in self.made)
 
-    def narrow(self, rows: Collection[UUID]) -> "OpenDemand | None":
+    def narrow(self, rows: Collection[UUID]) -> OpenDemand | None:
         """Return this demand with the history of whichever of `rows` was demanded by the most reports.
 
         Return None if none of `rows` is open in this demand. This is needed because an organisation owes a single

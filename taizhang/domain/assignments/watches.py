@@ -19,7 +19,7 @@ from taizhang.domain.orgs.names import prepare_places
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_
 
-WATCHES: Registry[str, "Watch"] = Registry("provide_watches")
+WATCHES: Registry[str, Watch] = Registry("provide_watches")
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from datetime import date, datetime, timedelta
-from typing import Any, Self, TypeAlias, cast
+from typing import Any, Self, cast
 from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
@@ -28,7 +28,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
 
 LOOK_AHEAD = timedelta(days=120)  # This is longer than thirty working days, even with every holiday in between.
-PlacedCase: TypeAlias = "WithAnnotations[Case, CaseColumns]"
+type PlacedCase = WithAnnotations[Case, CaseColumns]
 
 
 # A move that is not listed here does not change the state.

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date, timedelta
 from functools import lru_cache
-from typing import Self, TypeAlias
+from typing import Self
 from uuid import UUID
 
 from django.db import models
@@ -47,13 +47,13 @@ IN_TIME = timedelta(days=8)  # A duty that is issued within a week of its first 
 HORIZON = timedelta(days=14)
 REMINDER = "for:"  # The prefix of `occurrence` for a duty that is only a reminder of other work.
 STATE_RELATIONS = ("standard", "fulfilment", "waiver", "assignee")  # The relations that `DutyQuerySet.known` loads.
-PlacedDuty: TypeAlias = "WithAnnotations[Duty, DutyColumns]"
+type PlacedDuty = WithAnnotations[Duty, DutyColumns]
 
 
 class PackQuerySet(models.QuerySet["Pack"]):
     """The queryset of rule packs."""
 
-    def in_force(self, day: date) -> "Pack | None":
+    def in_force(self, day: date) -> Pack | None:
         """Return the rule pack in force on `day`: the latest to have started, or None if that one has ended."""
         pack = self.filter(valid_from__lte=day).order_by("-valid_from").first()
         return None if pack is None or (pack.valid_to is not None and pack.valid_to < day) else pack

@@ -6,9 +6,10 @@ The ledger, points, warning lights, scores and documents all count by these defi
 from collections.abc import Mapping
 from datetime import date
 from functools import lru_cache
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Case, OuterRef, Q, Subquery, Value, When
+from django.db.models import Case, OuterRef, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import JSONObject
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
@@ -18,7 +19,7 @@ from taizhang.domain.duties.explanations import is_submitted
 from taizhang.domain.duties.fulfilments import met, waived
 from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
 from taizhang.domain.duties.outcome_codes import Outcome as Outcome
-from taizhang.domain.duties.timeliness import Duties, Timeliness, build_timeliness_filters, recorded_in_time
+from taizhang.domain.duties.timeliness import Timeliness, build_timeliness_filters, recorded_in_time
 
 OUTCOME_LABELS: Mapping[str, StrPromise] = {
     Outcome.ON_TIME: _("Met on time"),
@@ -125,7 +126,7 @@ def find_judgement(duty_id: UUID, outcome: str, on: date) -> Judgement | None:
     return Judgement.objects.active(on).filter(duty=duty_id, kind=JUDGED_KINDS[outcome]).last()
 
 
-def with_outcome(duties: Duties, on: date) -> Duties:
+def with_outcome[Duties: QuerySet[Any]](duties: Duties, on: date) -> Duties:
     """Annotate `duties` with the code of their `outcome` as of the day `on`."""
     return duties.annotate(outcome=select_outcome(on))
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import reduce
 from operator import add, or_
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.db.models import Count, Expression, OuterRef, Q, QuerySet, Subquery, Value
@@ -41,7 +41,7 @@ from taizhang.kernel.periods import Period
 
 # The organisation, whether done, and the counts of duties, those due this month, spared ones, late reviews and false
 # records.
-Counted: TypeAlias = tuple[UUID, bool, int, int, int, int, int]
+type Counted = tuple[UUID, bool, int, int, int, int, int]
 
 
 @dataclass(frozen=True)  # With slots, it would take several times as long to read from the cache.
@@ -217,7 +217,7 @@ def _build_lights(counted: Statement, on: date) -> Lights:
             continue
         counts = (0, due_this_month, 0, 0, 0) if done else (duties, duties, *other_counts)
         if organization_id in totals:
-            counts = tuple(map(add, totals[organization_id], counts))
+            counts = tuple(map(add, totals[organization_id], counts, strict=True))
         totals[organization_id] = counts
     return Lights((organization_id, _build_light(counts, thresholds)) for organization_id, counts in totals.items())
 

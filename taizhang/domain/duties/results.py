@@ -32,7 +32,7 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
 
 RECORD_KIND = "activity"  # The `source_kind` of the claims and fulfilments that come from records.
-_SOURCES: Registry[str, "ResultSource"] = Registry("provide_results")
+_SOURCES: Registry[str, ResultSource] = Registry("provide_results")
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -51,7 +51,7 @@ class ResultSource:
     name: str
     standards: QuerySet[Any]
     is_recorded: Callable[[date | None], Q]
-    recorded_at: "Subquery[Any] | None" = None
+    recorded_at: Subquery[Any] | None = None
     is_exempt: Q | None = None
     missing: str
     action: str

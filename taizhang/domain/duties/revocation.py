@@ -1,7 +1,7 @@
 """The base of fulfilments and waivers, which are kept when revoked, so that past days keep their numbers."""
 
 from datetime import date
-from typing import Self, TypeVar
+from typing import Self
 from uuid import UUID
 
 from django.db import models
@@ -11,10 +11,8 @@ from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
 from taizhang.core.models import BaseModel
 
-M = TypeVar("M", bound=models.Model)
 
-
-class RevocableQuerySet(models.QuerySet[M]):
+class RevocableQuerySet[M: models.Model](models.QuerySet[M]):
     """The queryset of fulfilments or waivers, which can be revoked."""
 
     def active(self) -> Self:

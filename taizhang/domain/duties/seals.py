@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime, timedelta
 from functools import reduce
 from operator import or_
-from typing import Protocol, TypeVar
+from typing import Protocol
 from uuid import UUID
 
 from django.db import models
@@ -24,42 +24,39 @@ from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.recurrence.occurrence import BOOKS_CLOSE
 
-T = TypeVar("T")
-D = TypeVar("D", bound="Due")
-
 
 class SealQuerySet(models.QuerySet["Seal"]):
     """The queryset of seals, which lock periods."""
 
-    def active(self) -> "SealQuerySet":
+    def active(self) -> SealQuerySet:
         """Filter to the seals that have not been lifted."""
         return self.filter(lifted_at__isnull=True)
 
-    def on(self, day: date) -> "SealQuerySet":
+    def on(self, day: date) -> SealQuerySet:
         """Filter to the seals that were in force at the end of `day`."""
         end = end_of_day(day)
         return self.filter(Q(lifted_at__isnull=True) | Q(lifted_at__gte=end), at__lt=end)
 
-    def at_moment(self, moment: OuterRef) -> "SealQuerySet":
+    def at_moment(self, moment: OuterRef) -> SealQuerySet:
         """Filter to the period locks that were in force at `moment`, even if they have been lifted since."""
         return self.filter(Q(lifted_at=None) | Q(lifted_at__gt=moment), at__lt=moment)
 
-    def holding(self, day: date) -> "SealQuerySet":
+    def holding(self, day: date) -> SealQuerySet:
         """Filter to the seals whose locked period contains `day`."""
         return self.filter(first_on__lte=day, last_on__gte=day)
 
-    def counting(self, day: date) -> "SealQuerySet":
+    def counting(self, day: date) -> SealQuerySet:
         """Filter to the period locks whose frozen totals include `day`.
 
         This includes days earlier in the year than the locked period, because study hours add up from 1 January.
         """
         return self.filter(first_on__year__lte=day.year, last_on__gte=day)
 
-    def over(self, *paths: str) -> "SealQuerySet":
+    def over(self, *paths: str) -> SealQuerySet:
         """Filter to the seals of the offices at or above any of the tree `paths`."""
         return self.filter(organization__label__in=list_office_labels(paths))
 
-    def of(self, organization: UUID | OuterRef) -> "SealQuerySet":
+    def of(self, organization: UUID | OuterRef) -> SealQuerySet:
         """Filter to the period locks whose office is or was at or above `organization`."""
         key = OuterRef(organization) if isinstance(organization, OuterRef) else organization
         places = Placement.objects.filter(
@@ -214,7 +211,7 @@ def require_unsealed(duties: Iterable[Due], since: datetime | None = None) -> No
             )
 
 
-def leave_out_sealed(duties: Sequence[D]) -> list[D]:
+def leave_out_sealed[D: "Due"](duties: Sequence[D]) -> list[D]:
     """Return those `duties` on which no locked assessment results are based."""
     days = [due.due_on for due in duties]
     remaining = list(duties)
@@ -230,7 +227,7 @@ def leave_out_sealed(duties: Sequence[D]) -> list[D]:
     return remaining
 
 
-def leave_out_locked(rows: Sequence[T], locate: Callable[[T], tuple[UUID, date]]) -> list[T]:
+def leave_out_locked[T](rows: Sequence[T], locate: Callable[[T], tuple[UUID, date]]) -> list[T]:
     """Return the `rows` that lie outside all locked periods.
 
     `locate` returns a row's organisation ID and day. A lock counts whichever categories of organisation it assessed.

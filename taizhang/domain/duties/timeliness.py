@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from functools import lru_cache
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from django.db.models import Case, DateField, F, Func, Q, QuerySet, Value, When
 from django.db.models.functions import Greatest, TruncDate
@@ -19,7 +19,6 @@ from taizhang.domain.duties.fulfilments import met, met_by
 
 DAYS_AFTER_DUE = 35  # A village may bring its paper records to the township once a month.
 DAYS_AFTER_ISSUE = 60  # A district that has just begun needs time to enter its earlier months.
-Duties = TypeVar("Duties", bound=QuerySet[Any])
 
 
 class DutyDays(Protocol):
@@ -105,7 +104,7 @@ def select_timeliness(on: date) -> Case:
     )
 
 
-def with_timeliness(duties: Duties, on: date) -> Duties:
+def with_timeliness[Duties: QuerySet[Any]](duties: Duties, on: date) -> Duties:
     """Annotate `duties` with the code of their `timeliness` as of the day `on`."""
     return duties.annotate(timeliness=select_timeliness(on))
 

@@ -9,7 +9,7 @@ from taizhang.domain.orgs.models import Organization, Person
 
 
 class FeedQuerySet(models.QuerySet["Feed"]):
-    def active(self) -> "FeedQuerySet":
+    def active(self) -> FeedQuerySet:
         """Filter the feeds that are not revoked. Expired ones are included, because they can be renewed."""
         return self.filter(revoked_at__isnull=True)
 

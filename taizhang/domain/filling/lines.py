@@ -47,7 +47,7 @@ class LineAssigner:
             rest = self._ask_about_rest(named, rest, has_room=bool(free))
         if rest:
             self._ask_about_sections()
-        lines = [*named, *map(Line, chain(free, repeat(None)), rest)]
+        lines = [*named, *map(Line, chain(free, repeat(None)), rest, strict=False)]
         return sorted(lines, key=lambda line: line.number or self._table.end + 1)
 
     def _match_names(self) -> list[Line]:

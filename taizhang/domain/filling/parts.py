@@ -69,7 +69,7 @@ class Column:
     source: Source | None = None
     suggestions: Sequence[Source] = ()
     proposed: Source | None = None  # The likely source, until the user confirms it.
-    trial: "Column | None" = None  # A preview of the first cells, while the source or the unit is unconfirmed.
+    trial: Column | None = None  # A preview of the first cells, while the source or the unit is unconfirmed.
     cells: list[FilledCell] = field(default_factory=list)  # One cell for each line, or none at all.
     totals: dict[int, FilledCell] = field(default_factory=dict)  # Keyed by row number.
     number_format: str = ""  # A number format that the cells need in addition to their own.

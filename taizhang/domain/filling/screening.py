@@ -115,7 +115,7 @@ class Screen:
         return self._fill()
 
     @cached_property
-    def _reach(self) -> "RowReach":
+    def _reach(self) -> RowReach:
         return RowReach(self._clerk, self._filling)
 
     @cached_property

@@ -63,7 +63,7 @@ def open_published(blank: BlankFile, name: str) -> ImportRun:
     run = ImportRun(kind=BLANK_FORM, file_name=name, sha256=blank.sha256, stored=blank.sha256)
     try:
         os.utime(storage.stored(run))
-    except (Refused, OSError):
+    except Refused, OSError:
         storage.keep(BytesIO(blank.content))
     return run
 

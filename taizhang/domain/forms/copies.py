@@ -104,7 +104,7 @@ class Copy:
     lines: Sequence[CopyLine] = (CopyLine(),)
     day: date | None = None
     # The complete copy, if something was withheld from this one. It is stored, but never shown.
-    whole: "Copy | None" = None
+    whole: Copy | None = None
     withheld: frozenset[CopyField] = frozenset()
 
     @classmethod
@@ -121,7 +121,7 @@ class Copy:
 
     def withhold(
         self, lines: Collection[CopyLine], fields: Collection[CopyField], questions: Sequence[Question]
-    ) -> "Copy":
+    ) -> Copy:
         """Return a new copy without the rows `lines` and without the values of `fields`."""
         withheld = frozenset(field for field in fields if field.line not in lines)
         hidden = {field.key for field in self.list_fields(questions) if field.line in lines or field in withheld}
@@ -165,14 +165,14 @@ class Copy:
             return value
         return value.get("typed") if isinstance(value, dict) else None
 
-    def erase_inputs(self, questions: Sequence[Question]) -> "Copy":
+    def erase_inputs(self, questions: Sequence[Question]) -> Copy:
         """Return a new copy without any typed values, as filled from the records alone."""
         typed = {field.key for field in self.list_inputs(questions)}
         values = {key: value for key, value in self.values.items() if key not in typed}
         replaced = {key: cell["replaces"] for key, cell in values.items() if isinstance(cell, dict) and "typed" in cell}
         return replace(self, values=values | replaced)
 
-    def try_inputs(self, questions: Sequence[Question], typed: Mapping[str, str], today: date) -> "Copy":
+    def try_inputs(self, questions: Sequence[Question], typed: Mapping[str, str], today: date) -> Copy:
         """Return a new copy with the `typed` texts entered, skipping those that cannot be parsed."""
         inputs = {}
         for field in (*self.list_inputs(questions), *self.list_open_figures(questions)):
@@ -180,7 +180,7 @@ class Copy:
                 inputs[field] = field.read(typed.get(field.key, ""), today)
         return self.enter(inputs)
 
-    def enter(self, inputs: Mapping[CopyField, Any]) -> "Copy":
+    def enter(self, inputs: Mapping[CopyField, Any]) -> Copy:
         """Return a new copy with the parsed `inputs` entered.
 
         A figure typed into a calculated field replaces the calculated value, which is kept under `replaces`.

@@ -116,7 +116,11 @@ def measure_trend(organization_id: UUID, month: Period, count: int = 6) -> dict[
     read = read.filter(circular__sent_at__date__range=(first, last))
     seconds_by_month = dict.fromkeys(months, 0)
     assigned = Recipient.objects.charged(first, last).filter(duty__organization=organization_id)
-    worked = rows.values_list("month", "seconds").union(assigned.values_list("duty__first_on", _ASSIGNED), all=True).order_by()
+    worked = (
+        rows.values_list("month", "seconds")
+        .union(assigned.values_list("duty__first_on", _ASSIGNED), all=True)
+        .order_by()
+    )
     for day, seconds in [*worked, *read.values_list("circular__sent_at__date", _READING)]:
         seconds_by_month[Period.containing(day, PeriodKind.MONTH)] += seconds
     return seconds_by_month

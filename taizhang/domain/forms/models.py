@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
-from typing import Self, TypeAlias
+from typing import Self
 
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
@@ -18,7 +18,7 @@ from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQueryS
 from taizhang.kernel.period_kind import PeriodKind as PeriodKind
 from taizhang.kernel.periods import Period
 
-PlacedAnswer: TypeAlias = "WithAnnotations[Answer, PlaceColumns]"
+type PlacedAnswer = WithAnnotations[Answer, PlaceColumns]
 
 
 class Frequency(models.TextChoices):

@@ -18,7 +18,7 @@ from taizhang.domain.orgs.models.import_run import BLANK_FORM
 from taizhang.kernel.errors import N_, Refused
 
 # The registered kinds by key.
-IMPORT_KINDS: Registry[str, "ImportKind"] = Registry("provide_import_kinds")
+IMPORT_KINDS: Registry[str, ImportKind] = Registry("provide_import_kinds")
 
 # The callback that `write` calls for each row. It reports progress and notices a cancellation.
 Step = Callable[[], None]

@@ -17,7 +17,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Value
 from django_stubs_ext import StrOrPromise
@@ -47,8 +47,6 @@ from taizhang.domain.indicators.selections import DetailCheck, Selection, Subjec
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
-
-DaysT = TypeVar("DaysT", bound=Days)
 
 
 class Calculation:
@@ -111,7 +109,7 @@ class Calculation:
             self.load([(term, days)])
         return self._columns[term.code, days].read(areas)
 
-    def keep_counted(self, term: Term, periods: Sequence[DaysT]) -> list[DaysT]:
+    def keep_counted[DaysT: Days](self, term: Term, periods: Sequence[DaysT]) -> list[DaysT]:
         """Return the `periods` in which `term` is not zero."""
         part = term.indicator.part
         # Only a plain count of database rows over the given periods can take the shortcut below.

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from datetime import date
 from functools import cache
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 from django.utils.functional import cached_property
@@ -32,14 +32,14 @@ from taizhang.domain.indicators.terms import (
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 
-Provider: TypeAlias = Callable[["Catalogue"], Iterable[Subject]]
+type Provider = Callable[[Catalogue], Iterable[Subject]]
 # The apps whose subjects come first on pages. Modules follow, and then the other apps.
 LEADING_APPS = ("orgs", "records", "duties", "points", "inspections", "assessments")
 LONGEST_CODE = 300
 _PROVIDERS: list[Provider] = []
-_EDITIONS: WeakKeyDictionary[Subject, "SubjectEdition"] = WeakKeyDictionary()
+_EDITIONS: WeakKeyDictionary[Subject, SubjectEdition] = WeakKeyDictionary()
 # Kept in this process, because subjects cannot be pickled for the cache of counts.
-_LATEST_BUILDS: dict[Provider, "_Build"] = {}
+_LATEST_BUILDS: dict[Provider, _Build] = {}
 
 
 class SubjectEdition(NamedTuple):

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from functools import reduce
 from operator import or_
-from typing import TypeAlias
 
 from django.db.models import BooleanField, Case, Q, When
 from django.utils.functional import cached_property, lazy
@@ -19,7 +18,7 @@ from taizhang.domain.indicators.extents import Extent
 EITHER = "|"  # Separates the codes of alternative conditions.
 OTHERS = "other:"  # The prefix of the code for rows that have none of a dimension's values.
 # A filter of a subject's rows. It must not join a to-many relation, so use a subquery for that.
-Where: TypeAlias = Q | Callable[[Extent], Q]
+type Where = Q | Callable[[Extent], Q]
 lazy_words = lazy(in_words, str)
 
 

@@ -139,7 +139,7 @@ class Subject:
     day: Any = None  # The column or expression that gives a row's date.
     indicators: Sequence[Indicator]
     dimensions: Sequence[Dimension] = ()
-    parent: "Subject | None" = None  # The subject of the records from which these rows come. See `Coverage`.
+    parent: Subject | None = None  # The subject of the records from which these rows come. See `Coverage`.
     permission: Permission
     row_permission: Permission | None = None  # Needed for listing the rows, if they reveal more than the numbers.
     # Narrows the viewer's scope where a permission alone is not enough.

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext
@@ -15,8 +15,7 @@ from taizhang.domain.access.visibility import Visibility
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period, Span
 
-Days: TypeAlias = Period | Span
-T = TypeVar("T")
+Days = Period | Span
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +49,7 @@ class Extent:
     answers: dict[Hashable, Any] = field(default_factory=dict, compare=False, repr=False)
     locked_through: date | None = None  # The last day of the locked period that contains the days.
 
-    def call_once(self, function: Callable[..., T], *arguments: Hashable) -> T:
+    def call_once[T](self, function: Callable[..., T], *arguments: Hashable) -> T:
         """Return `function(*arguments)`, cached across all extents of one calculation."""
         key = (function, *arguments)
         if key not in self.answers:

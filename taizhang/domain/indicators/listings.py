@@ -6,7 +6,7 @@ One query loads the rows of all selections of a source, so a number and its rows
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from operator import itemgetter
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Case, Q, QuerySet, Value, When
@@ -30,7 +30,7 @@ from taizhang.domain.orgs.models import Placement
 
 # A row as the database returns it, since a document reads tens of thousands. It ends with what it adds to each
 # aggregate of its query, or None if it does not belong to one.
-ListedRow: TypeAlias = tuple[Any, ...]
+type ListedRow = tuple[Any, ...]
 KEY, PATH, RESULTS, FIRST_AMOUNT = range(4)
 
 

@@ -12,8 +12,6 @@ A stock, such as the members, is counted on one day. An indicator's basis, cover
 `definitions.py`.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

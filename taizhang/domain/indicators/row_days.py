@@ -6,7 +6,7 @@ cannot tell on which day the member's age is meant.
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import UUID
 
 from django.db import connections
@@ -19,7 +19,7 @@ from taizhang.domain.indicators.definitions import CalculatedRow
 
 DETAILS_ON = "details_on"  # The alias by which conditions read the day of a row.
 JOINED = "SELECT dated.*, stored.* FROM unnest(%s::uuid[], %s::date[]) AS dated (key, day), LATERAL ({}) AS stored"
-RowValues: TypeAlias = Mapping[tuple[UUID, date | None], Any]
+type RowValues = Mapping[tuple[UUID, date | None], Any]
 
 
 def evaluate_rows(stored: QuerySet[Any], rows: Sequence[CalculatedRow], expression: Any) -> RowValues:

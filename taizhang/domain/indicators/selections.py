@@ -93,7 +93,7 @@ class Selection:
             return rows
         return rows.filter(build_filter(self.aggregate.where, self.source.extent))
 
-    def merge_checks(self) -> "Selection":
+    def merge_checks(self) -> Selection:
         """Return an equivalent selection whose checks are merged into the filter of its aggregate."""
         where = partial(_match_merged, self.checks, self.is_unknown, self.aggregate.where)
         return Selection(self.source, replace(self.aggregate, name=repr(self.key), where=where))

@@ -12,7 +12,7 @@ from decimal import Decimal
 from enum import Enum
 from functools import cache, partial
 from types import FunctionType
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import UUID
 
 from django.apps import apps
@@ -29,8 +29,8 @@ from taizhang.domain.indicators.groups import Grouping, PlaceDetail
 from taizhang.domain.indicators.selections import SubjectRows
 from taizhang.domain.orgs.models import Organization, Person, Placement
 
-SelectGroups: TypeAlias = Callable[[Grouping, PlaceDetail], QuerySet[Any, Any]]
-Place: TypeAlias = tuple[str, Scope | None]  # The path of a source, and the viewer's limit.
+type SelectGroups = Callable[[Grouping, PlaceDetail], QuerySet[Any, Any]]
+type Place = tuple[str, Scope | None]  # The path of a source, and the viewer's limit.
 PLAIN_VALUES = (str, int, float, Decimal, date, UUID, Enum, type(None))
 
 
@@ -68,7 +68,7 @@ def _find_key(grouping: Grouping, detail: PlaceDetail) -> tuple[object, ...] | N
     positions = {id(part): position for position, part in enumerate(_list_declared(subject))}
     try:
         filters = _to_key_value([grouping.tests, grouping.aggregates, grouping.required], positions)
-    except (NotPreparable, RecursionError):  # A local function can refer to itself.
+    except NotPreparable, RecursionError:  # A local function can refer to itself.
         return None
     extents = [replace(source.extent, path="") for source in grouping.sources]  # The lock is a part of `on`.
     return subject.code, edition, get_language(), detail, extents, filters

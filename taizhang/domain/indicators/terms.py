@@ -10,8 +10,6 @@ That example is the share of women aged up to 35 among all members. A code has t
 - `unknown`, which counts instead the rows that lack a detail.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date

@@ -2,11 +2,11 @@
 
 from dataclasses import dataclass, replace
 from decimal import ROUND_HALF_UP, Decimal
-from typing import Self, TypeAlias
+from typing import Self
 
 from django_stubs_ext import StrOrPromise
 
-Amount: TypeAlias = int | Decimal
+Amount = int | Decimal
 RATE_CODE = "rate"
 ALMOST_ALL = Decimal("99.9")
 

@@ -25,7 +25,7 @@ class Cell:
     days: Days | None = None
     area: Area | None = None
     known_on: date | None = None
-    minus: "Cell | None" = None
+    minus: Cell | None = None
 
     @classmethod
     def unpack(cls, stored: Mapping[str, Any]) -> Self:

@@ -1,7 +1,6 @@
 """The table of the finders for each section and topic. Pages, digests and documents all call `list_insights`."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import TypeAlias
 
 from taizhang.domain.insights.finders import (
     achievements,
@@ -21,7 +20,7 @@ from taizhang.domain.insights.finders import (
 from taizhang.domain.insights.insight import Insight, Section
 from taizhang.domain.insights.survey import Situation
 
-Finder: TypeAlias = Callable[[Situation], Iterable[Insight]]
+type Finder = Callable[[Situation], Iterable[Insight]]
 GENERAL = "general"
 GENERAL_FINDERS: Mapping[Section, Sequence[Finder]] = {
     Section.JUDGEMENT: [judgements.judge_duties],

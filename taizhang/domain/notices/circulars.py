@@ -53,7 +53,7 @@ class Audience:
         }
 
     @classmethod
-    def of(cls, kept: Mapping[str, Iterable[str]]) -> "Audience":
+    def of(cls, kept: Mapping[str, Iterable[str]]) -> Audience:
         """Build an `Audience` from the JSON value that `Circular.audience` stores."""
         return cls(
             tuple(Form(value) for value in kept.get("kinds", ())),

@@ -29,8 +29,8 @@ from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet, Recall
 LISTED_FOR = timedelta(days=30)  # Nobody has to read a notice. An older one appears only in the list of all notices.
 # These kinds only inform or invite. Until their subject is over they are listed as news, and no badge counts them.
 NEWS = (Kind.CIRCULAR, Kind.COURSE_INVITATION, Kind.COURSE_CHANGED, Kind.COURSE_CANCELLED, Kind.COURSE_UNINVITED)
-WANTING_AN_ACT: dict[Kind, list["Condition"]] = {}
-DAYS: dict[Kind, "DaySource"] = {}
+WANTING_AN_ACT: dict[Kind, list[Condition]] = {}
+DAYS: dict[Kind, DaySource] = {}
 
 
 @dataclass(frozen=True, slots=True)

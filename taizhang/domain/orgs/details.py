@@ -2,14 +2,12 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import TypeVar
 
 from taizhang.core.inputs import list_inputs
 from taizhang.domain.orgs.inputs import PersonDetails
 from taizhang.domain.orgs.plain_detail import PlainDetail, month_key
 from taizhang.kernel.tables.vocabulary import Item, items
 
-T = TypeVar("T")
 _INPUTS = list_inputs(PersonDetails)
 # Maps each date field that may hold only a month to the flag field that says so.
 MONTH_FLAGS = {name: month_key(name) for name in _INPUTS if month_key(name) in _INPUTS}
@@ -27,7 +25,7 @@ NATIONAL_ITEMS = (
 )
 
 
-def add_details(others: Mapping[str, T], details: Mapping[str, T]) -> dict[str, T]:
+def add_details[T](others: Mapping[str, T], details: Mapping[str, T]) -> dict[str, T]:
     """Merge `details` into `others`, in the order of the national member record.
 
     Details that the national record lacks go at the end.

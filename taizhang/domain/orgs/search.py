@@ -73,7 +73,7 @@ def search_organizations(
     ]
 
 
-def search_people(words: str, *, members: "QuerySet[Any]", limit: int = 20) -> list[SearchHit]:
+def search_people(words: str, *, members: QuerySet[Any], limit: int = 20) -> list[SearchHit]:
     """Search `members` by name, pinyin, initials, mobile number, or full or partial identity number.
 
     `members` are memberships annotated with their placement and the flag `is_reached`. A search by number finds only
@@ -123,7 +123,7 @@ def _begins_with_words(sought: list[str], field: str) -> Q:
     return Q(*(Q(**{f"{field}__startswith": word}) | Q(**{f"{field}__contains": f" {word}"}) for word in sought))
 
 
-def _annotate_rank(rows: "QuerySet[Any]", exact: Q, word: str, field: str) -> "QuerySet[Any]":
+def _annotate_rank(rows: QuerySet[Any], exact: Q, word: str, field: str) -> QuerySet[Any]:
     """Annotate `rows` with `rank`, which says how well each matches `word`.
 
     From best to worst: an exact match, a prefix of the name, a prefix of its pinyin or initials, and any other match.
@@ -152,7 +152,7 @@ def _match_number(sought: list[str]) -> Q | None:
     return Q(person__id_masked__endswith=word.upper()) if _LAST_FOUR.fullmatch(word) else None
 
 
-def _people_hits(members: "QuerySet[Any]", limit: int) -> list[SearchHit]:
+def _people_hits(members: QuerySet[Any], limit: int) -> list[SearchHit]:
     fields = ("person_id", "person__name", "org_name", "organization__code", "org_path", "is_reached")
     return [
         SearchHit("person", key, name, branch, code, path, is_reached=is_reached)
@@ -168,7 +168,7 @@ def _distinguish_hits(hits: list[SearchHit]) -> list[SearchHit]:
     return [replace(hit, name=names.get(hit.id, hit.name)) for hit in hits]
 
 
-def _first_rows(rows: "QuerySet[Any]", fields: tuple[str, ...], limit: int) -> "QuerySet[Any, tuple[Any, ...]]":
+def _first_rows(rows: QuerySet[Any], fields: tuple[str, ...], limit: int) -> QuerySet[Any, tuple[Any, ...]]:
     return rows.values_list(*fields)[:limit]
 
 

@@ -139,7 +139,7 @@ class Roll:
         return sum(line.counts for line in self.lines)
 
     @cached_property
-    def usual_marks(self) -> Mapping[UUID, "AttendanceMark"]:
+    def usual_marks(self) -> Mapping[UUID, AttendanceMark]:
         """The attendance of each person on the roll if a record says nothing about them, keyed by their ids."""
         return {line.person_id: _build_mark(line, PRESENT if line.counts else Presence.LEAVE.value) for line in self}
 
@@ -204,7 +204,7 @@ class RecordRequirements:
     named: Mapping[str, str]
 
     @classmethod
-    def of(cls, pack: PackFile | None, codes: Iterable[str]) -> "RecordRequirements":
+    def of(cls, pack: PackFile | None, codes: Iterable[str]) -> RecordRequirements:
         """Combine the attendance data that the requirements `codes` demand of a record.
 
         Without codes or a rule pack, a roll of names is required.
@@ -264,7 +264,7 @@ class Rosters:
     _members_by_day: dict[tuple[UUID, date], dict[UUID, Row]] = field(default_factory=dict)
 
     @classmethod
-    def load(cls, organization_ids: Iterable[UUID], first: date, last: date) -> "Rosters":
+    def load(cls, organization_ids: Iterable[UUID], first: date, last: date) -> Rosters:
         """Load the data for the organisations' rolls from `first` to `last`, in one database round trip."""
         selection = bind_keys(set(organization_ids)), first, last
         statements = (

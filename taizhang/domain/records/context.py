@@ -71,7 +71,7 @@ class ClaimableDuties:
     found_false_on: dict[UUID, date | None] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, candidates: Iterable[CandidateDuty]) -> "ClaimableDuties":
+    def of(cls, candidates: Iterable[CandidateDuty]) -> ClaimableDuties:
         """Build the collection from unclaimed duties. Pass each requirement's duties in order of their due days."""
         duties = cls()
         for candidate in candidates:
@@ -80,7 +80,7 @@ class ClaimableDuties:
         return duties
 
     @classmethod
-    def load(cls, entries: Sequence[RecordEntry]) -> "ClaimableDuties":
+    def load(cls, entries: Sequence[RecordEntry]) -> ClaimableDuties:
         """Load the unwaived duties that `entries` may count for, and other records' claims, in two queries."""
         duties = _prepare_candidates(entries)
         rows = duties.order_by("due_on", "id").values_list(*CandidateDuty._fields).fetch_tuples()
@@ -210,7 +210,7 @@ class PacksByDay:
     _found: dict[date, PackRules | None] = field(default_factory=dict)
 
     @classmethod
-    def load(cls) -> "PacksByDay":
+    def load(cls) -> PacksByDay:
         """Load all published rule packs with their days in force, in one query."""
         return cls(find_validities())
 
@@ -250,7 +250,7 @@ class EntryContext:
     _is_committee: dict[DayAndCodes, bool | None] = field(default_factory=dict)
 
     @classmethod
-    def load(cls, recorded: Sequence[RecordedEntry], submitted: SubmittedRolls | None = None) -> "EntryContext":
+    def load(cls, recorded: Sequence[RecordedEntry], submitted: SubmittedRolls | None = None) -> EntryContext:
         """Load everything that the `recorded` entries refer to, in ten queries however many there are."""
         entries = [entry for entry, _by in recorded]
         ids = {entry.organization_id for entry in entries}

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cache
-from typing import Any, NamedTuple, Self, TypeVar, cast
+from typing import Any, NamedTuple, Self, cast
 from uuid import UUID
 
 from django.db.models import Q, Sum
@@ -20,7 +20,6 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.study import count_hours
 
-T = TypeVar("T")
 BLANKS: tuple[object, ...] = (None, "", [], ["", ""])  # The forms that an empty value has in a snapshot.
 # The parts of a snapshot that affect duties, attendance and study hours, and therefore scores.
 COUNTED = (
@@ -129,7 +128,7 @@ def dump(value: object) -> Any:
     return _build_adapter(cast(type, type(value))).dump_python(value, mode="json")
 
 
-def load(kind: type[T], stored: Any) -> T:
+def load[T](kind: type[T], stored: Any) -> T:
     """Rebuild an object of the class `kind` from data that `dump` wrote.
 
     A field that is added to the class later needs a default.

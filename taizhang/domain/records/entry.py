@@ -76,7 +76,7 @@ class Headcount(NamedTuple):
     expected: int | None = None
 
     @classmethod
-    def of(cls, activity: Activity) -> "Headcount | None":
+    def of(cls, activity: Activity) -> Headcount | None:
         """Return the headcount of a stored record, or None if its attendance is known by name."""
         if activity.roll == RollKind.COUNTED:
             return cls(activity.attended, activity.expected or None)

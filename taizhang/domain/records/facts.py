@@ -15,7 +15,7 @@ from taizhang.core.app_hooks import Registry
 from taizhang.domain.duties.models import Duty
 
 FACTS_SOURCE = "facts"  # The source kind of the points. That of the fulfilments begins with it.
-_SOURCES: Registry[str, "FactSource"] = Registry("provide_facts")
+_SOURCES: Registry[str, FactSource] = Registry("provide_facts")
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -1,7 +1,7 @@
 """The models for the records of gatherings, with their rolls, decisions, votes, files and drafts."""
 
 from datetime import date
-from typing import Self, TypeAlias
+from typing import Self
 from uuid import uuid4
 
 from django.contrib.postgres.expressions import ArraySubquery
@@ -41,7 +41,7 @@ UNUSUALLY_EXEMPT = SEVERAL_EXEMPT & Q(exempt__gt=(F("expected") + F("exempt")) *
 FIRST_ENTERED_AT = Least("recorded_at", "completed_at")
 
 
-PlacedActivity: TypeAlias = "WithAnnotations[Activity, PlaceColumns]"
+type PlacedActivity = WithAnnotations[Activity, PlaceColumns]
 
 
 class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):

@@ -9,7 +9,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
-from typing import TypeVar
 
 from taizhang.core.actor import Actor
 from taizhang.core.app_hooks import run_hook
@@ -20,8 +19,6 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken, Turn
 from taizhang.domain.registers.models.turns import TurnKind
-
-Part = TypeVar("Part")
 
 HOOK = "provide_procedures"
 
@@ -132,7 +129,7 @@ def add_part(procedure_class: type[Procedure], part: object) -> None:
     _parts[procedure_class].append(part)
 
 
-def find_part(definition: RegisterDefinition, base: type[Part]) -> Part:
+def find_part[Part](definition: RegisterDefinition, base: type[Part]) -> Part:
     """Return the instance of `base` that `add_part` attached to the register's procedure, or else a new `base()`."""
     for procedure_class in type(find_procedure(definition)).__mro__:
         for part in _parts.get(procedure_class, ()):

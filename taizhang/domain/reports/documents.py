@@ -12,8 +12,6 @@ A document is composed in three steps:
 3. `compose_document` adds the heading, the issuer's name and the annexes, and returns a `Document` for typesetting.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace

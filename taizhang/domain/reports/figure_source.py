@@ -1,15 +1,13 @@
 """`Source`, the pair of functions that calculate a figure's value and select the rows behind it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.db.models import QuerySet
 
-Value: TypeAlias = int | float | tuple[int, int] | tuple[float, float]
+type Value = int | float | tuple[int, int] | tuple[float, float]
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,8 +3,6 @@
 Most figures correspond to numbers printed in an article about Erqi district, which `erqi-2018.figures.toml` lists.
 """
 
-from __future__ import annotations
-
 import re
 import tomllib
 from collections.abc import Callable, Mapping, Sequence

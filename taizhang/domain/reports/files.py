@@ -1,7 +1,5 @@
 """Make, store and verify the files of reports."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Sequence

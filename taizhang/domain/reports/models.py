@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 from hashlib import sha256
-from typing import Self, TypeAlias
+from typing import Self
 from uuid import UUID
 
 from django.db import models
@@ -27,7 +27,7 @@ LETTERHEAD_KIND = "letterhead"  # The `Template.kind` under which an office's fo
 # Kinds of document that are no longer printed, each with its successor. An office's templates for them can still be
 # read and tested.
 SUPERSEDED_KINDS = {"activity-day-sheet": "minutes"}
-PlacedTemplate: TypeAlias = "WithAnnotations[Template, PlaceColumns]"
+type PlacedTemplate = WithAnnotations[Template, PlaceColumns]
 
 
 class AnnualReturn(BaseModel):

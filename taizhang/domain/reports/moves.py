@@ -1,7 +1,5 @@
 """The workflow of a report: draft, checked, signed and issued, with moves to send it back or recall it."""
 
-from __future__ import annotations
-
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.kernel.workflow import Workflow
 

@@ -15,7 +15,6 @@ is a warning that the user can confirm.
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from typing import Generic, TypeVar
 from uuid import UUID
 
 from django.db.models import F, Min, Q
@@ -40,11 +39,9 @@ from taizhang.kernel.text.document_numbers import (
 
 LETTER_KIND = "letter"  # The kind used for letters about findings, which have no `DocumentKind`.
 
-NumberType = TypeVar("NumberType", DocumentNumber, IssueNumber)
-
 
 @dataclass(frozen=True, slots=True)
-class UsedNumber(Generic[NumberType]):
+class UsedNumber[NumberType: (DocumentNumber, IssueNumber)]:
     """A number with the report or letter that bears it."""
 
     number: NumberType
@@ -231,7 +228,9 @@ def _has_series_of_kind(row: UsedNumber[DocumentNumber]) -> bool:
     return str(row.number).endswith(find_kinds()[row.kind].write_number("", row.number.year, row.number.serial))
 
 
-def _check_holders(holders: list[UsedNumber[NumberType]], corrects: UUID | None) -> list[Doubt]:
+def _check_holders[NumberType: (DocumentNumber, IssueNumber)](
+    holders: list[UsedNumber[NumberType]], corrects: UUID | None
+) -> list[Doubt]:
     """Refuse a document number that is in use, and return a warning (`Doubt`) if only recalled documents had it.
 
     `holders` are the documents with that number. A recalled one may have had it by mistake. There is no warning if the

@@ -1,7 +1,5 @@
 """Find the periods on which an office can report, and count the regular reports that it has not signed."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Container, Sequence
 from datetime import date
 

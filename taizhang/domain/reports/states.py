@@ -1,7 +1,5 @@
 """The states of a report, and the moves between them."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from taizhang.kernel.errors import N_

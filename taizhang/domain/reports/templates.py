@@ -1,7 +1,5 @@
 """Write and read an office's wording for a kind of document as a Word file."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from io import BytesIO
 

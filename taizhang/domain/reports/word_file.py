@@ -1,7 +1,5 @@
 """Read uploaded Word files (templates and copies of reports) in a process with limited memory and time."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from hashlib import sha256

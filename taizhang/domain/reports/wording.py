@@ -14,8 +14,6 @@ Each counted number gets a "citation", which records the rows behind it. Its key
 the line in a repeating group: `duties.met`, or `units[3].met` for the third unit.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

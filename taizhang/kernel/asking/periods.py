@@ -52,7 +52,7 @@ class Bounds(NamedTuple):
     most: int | None
 
     @classmethod
-    def intersect(cls, ranges: list["Bounds"]) -> "Bounds":
+    def intersect(cls, ranges: list[Bounds]) -> Bounds:
         """Return the intersection of `ranges`."""
         least = max((bounds.least for bounds in ranges if bounds.least is not None), default=None)
         return cls(least, min((bounds.most for bounds in ranges if bounds.most is not None), default=None))

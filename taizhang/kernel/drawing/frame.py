@@ -3,8 +3,6 @@
 The sampling frame lists the candidates. A seed gives each of them a ticket, the value by which they are ranked.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

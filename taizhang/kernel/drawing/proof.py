@@ -3,8 +3,6 @@
 The script `verify_draw.py` beside this file checks a proof without our code, and comes with every draw.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, field
@@ -61,7 +59,7 @@ class Proof:
         """Parse the JSON text of an uploaded proof file, or refuse it."""
         try:
             proof = cls(**json.loads(text))
-        except (ValueError, TypeError):
+        except ValueError, TypeError:
             raise _no_file() from None
         texts = (proof.title, proof.frame, proof.secret, proof.public, proof.seed)
         if not all(isinstance(value, str) for value in texts) or not isinstance(proof.published, dict):

@@ -66,7 +66,7 @@ try:
     drawn = draw(frame, file["seed"] or sha(secret + file["public"] + sha(frame)))
 except OSError as error:
     sys.exit(f"{sys.argv[1]}: {error.strerror}")
-except (ValueError, KeyError, TypeError, AttributeError):
+except ValueError, KeyError, TypeError, AttributeError:
     sys.exit("This is not the file of a draw. Download it again from the page of the draw.")
 for what, text in {"frame": frame, "secret": secret, "list": secret + drawn}.items():
     if published.get(what, sha(text)) != sha(text):

@@ -24,10 +24,10 @@ class Balance:
     in_transit: Decimal = ZERO  # The part of `passed_on` and `returned` that is not yet confirmed.
     repaid: Decimal = ZERO  # Refunded to the organisation's own members, who had paid too much.
 
-    def __add__(self, other: "Balance") -> "Balance":
+    def __add__(self, other: Balance) -> Balance:
         return Balance(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
 
-    def __neg__(self) -> "Balance":
+    def __neg__(self) -> Balance:
         return Balance(*(-getattr(self, name) for name in self.__match_args__))
 
     @property

@@ -4,13 +4,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from statistics import correlation, fmean
-from typing import Literal, TypeVar
+from typing import Literal
 
 from taizhang.kernel.exams.spelling import fills_blank
 from taizhang.kernel.questions.marks import GAPS
 from taizhang.kernel.questions.question import Question, QuestionKind
 
-Row = TypeVar("Row")
 Answers = Sequence[str | bool]  # As in the question bank: option letters, one truth value, or the words for each blank.
 Flaw = Literal["", "misleading", "hard", "easy", "weak"]
 
@@ -68,7 +67,7 @@ def grade(
     return ALL if any(set(given) == set(right) for right in key.accepted) else NOTHING
 
 
-def take_whole_groups(rows: Sequence[Row]) -> Sequence[Row]:
+def take_whole_groups[Row](rows: Sequence[Row]) -> Sequence[Row]:
     """Truncate `rows` to a multiple of ten.
 
     Published statistics then change only for ten people at a time, so comparing them cannot reveal one person's answer.

@@ -4,8 +4,6 @@ What an archive says about itself may be false. `zipfile` trusts it, and other l
 same bytes. So parts are unpacked in pieces and counted, and libraries get a copy that was written here.
 """
 
-from __future__ import annotations
-
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator, Mapping

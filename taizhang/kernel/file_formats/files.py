@@ -1,7 +1,5 @@
 """Decode text files from any editor, and build names of files and sheets that every system accepts."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 

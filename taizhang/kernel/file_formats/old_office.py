@@ -3,8 +3,6 @@
 Its chains of sectors may be endless, so it is read in a process with limited time and memory.
 """
 
-from __future__ import annotations
-
 from io import StringIO
 from pathlib import Path
 from struct import unpack_from

@@ -1,7 +1,5 @@
 """Record in an exported workbook's properties which list it came from, and read that back."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
@@ -41,7 +39,7 @@ def read_origin(path: Path) -> Origin | None:
             if PART not in packed.sizes or packed.sizes[PART] > LARGEST:
                 return None
             tree = ElementTree.fromstring(packed.read(PART))  # noqa: S314  # expat limits what entities unfold to
-    except (ArchiveError, ElementTree.ParseError):
+    except ArchiveError, ElementTree.ParseError:
         return None  # The damage is reported later, when the sheets are read.
     properties = {
         element.get("name", "").removeprefix(PREFIX): "".join(element.itertext())

@@ -9,8 +9,6 @@ Its label is made from the words around it. Blanks are addressed by their number
 change what an address means. Rows count from 1 and columns from 0. See `grid.py` for fields and boxes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

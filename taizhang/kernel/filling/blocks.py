@@ -14,8 +14,6 @@ number, date or dash, and a "label" is a word that asks for a value (`words.py`)
 labelled with a figure to report (`indicators.py`), so labels do not end such a table.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Read choices that have a box each, as in □男 □女, and tick one of them."""
 
-from __future__ import annotations
-
 import re
 
 from taizhang.kernel.filling.structure import Edit, Slot

@@ -1,7 +1,5 @@
 """Find how a form spells a choice: in its validation list, or in a legend such as 性别（1男 2女） or a comment."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 

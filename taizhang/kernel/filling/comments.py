@@ -1,7 +1,5 @@
 """Copy the comments on a form's headings and labels to the columns and cells that they explain."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

@@ -12,8 +12,6 @@ is a spreadsheet's number format such as "yyyy-mm-dd". The first of these source
 In Chinese dates, 年, 月 and 日 follow the year, month and day, and 时 or 点 and 分 follow the hour and minute.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from datetime import date, datetime

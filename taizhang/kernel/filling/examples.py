@@ -1,7 +1,5 @@
 """Read the example value that a form shows for a column."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import replace

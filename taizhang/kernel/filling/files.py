@@ -1,13 +1,10 @@
 """Read and fill the file of a form, which is a workbook or a Word document."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TypeVar
 
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.archives import ArchiveError, open_archive
@@ -31,8 +28,6 @@ RICH_TEXT = b"{\\rtf"  # Many files that are called .doc are in this format.
 ERROR_NAME = re.compile(r"^(?:\w+\.)*(\w+)(?::|$)", re.MULTILINE)  # Matches the name of an exception in a traceback.
 
 log = logging.getLogger(__name__)
-
-Result = TypeVar("Result")
 
 
 def read_form_file(path: Path) -> Blank:
@@ -101,7 +96,7 @@ def _is_old_document(path: Path) -> bool:
     return head.startswith(RICH_TEXT) or (head == OLD_WORKBOOK and detect_old_office_format(path) == "word")
 
 
-def _run_guarded(function: Callable[..., Result], *arguments: object, seconds: int) -> Result:
+def _run_guarded[Result](function: Callable[..., Result], *arguments: object, seconds: int) -> Result:
     try:
         return call_isolated(function, *arguments, seconds=seconds)
     except ReaderExhausted as error:

@@ -1,7 +1,5 @@
 """Find the placeholders and filler text that the sender's software left in a form, and blank them out."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

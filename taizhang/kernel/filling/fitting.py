@@ -1,7 +1,5 @@
 """Convert values to suit their column: its unit, its date format, its ticks and its list of choices."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 from datetime import date, datetime

@@ -6,8 +6,6 @@ through the line label by label, and yields a `Slot` (`structure.py`) for each g
 a blank after a label. Tick boxes are read by `boxes.py`, and the blanks for the period in a title by `titles.py`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """A sheet of a form as a person sees it: fields that may be merged, boxed, empty or calculated."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import replace

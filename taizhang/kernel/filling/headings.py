@@ -16,8 +16,6 @@ A "field" is a cell or merged area, and is "boxed" if it has a border (`grid.py`
 `words.py`. An "open" label has an unfilled field beside it. 其中 (of which) introduces a part of another figure.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -12,8 +12,6 @@ For example, a row 其中：女 (of whom: women) below the row 党员总数 (tot
 words, categories and quantities are in `words.py`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

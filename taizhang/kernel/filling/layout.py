@@ -13,8 +13,6 @@ Each sheet is viewed as a `FormGrid` (`grid.py`), and outlined as follows:
 Finally, sheets that hold only codes or instructions are set aside, and forms with overlong headings are refused.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

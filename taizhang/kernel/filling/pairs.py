@@ -9,8 +9,6 @@ A "field" is a cell or merged area, and is "boxed" if it has a border (`grid.py`
 are defined in `words.py`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Recognise the sheets of codes and instructions that come with a form. They are filled only on request."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

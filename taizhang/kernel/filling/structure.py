@@ -3,8 +3,6 @@
 Rows count from 1 and columns from 0, as in the tables of an import.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date

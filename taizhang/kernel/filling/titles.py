@@ -1,7 +1,5 @@
 """Find the blanks for the period in a title or a sentence, as in 20__年第__季度党费收缴表, and fill them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Classify the texts of a form as labels, categories, examples or attachment numbers."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -11,8 +11,6 @@ For example, with the options 三年 and 五年 (three and five years), the answ
 choice with the answer B. “A” and “五年” disagree, so the question is refused. 对 and 错 mean right and wrong.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import replace

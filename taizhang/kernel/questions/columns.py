@@ -1,7 +1,5 @@
 """The columns that a table of questions may have, and the headings by which they are known."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from taizhang.kernel.questions.marks import LETTERS

@@ -1,7 +1,5 @@
 """Read the questions of a Word file or a text. Call these functions only through `read_within_limits`."""
 
-from __future__ import annotations
-
 from typing import IO
 
 from taizhang.kernel.questions.gift import is_gift, read_gift

@@ -1,7 +1,5 @@
 """Read questions in GIFT, the text format of Moodle: 几年？{=3年 ~5年}."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from itertools import compress

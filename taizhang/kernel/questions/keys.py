@@ -9,8 +9,6 @@ their *run*, which counts how often the numbering has restarted. A *sign* is an 
 true or false (`marks.is_sign`).
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Limits of a file of questions, which keep the time to read it in proportion to its size."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 

@@ -1,7 +1,5 @@
 """Lines of a document that know which of their characters are bold, coloured or underlined."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from itertools import groupby

@@ -9,8 +9,6 @@ false. A *gap* is a row of underscores.
 and the answer B.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass, field

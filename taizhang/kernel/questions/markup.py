@@ -1,7 +1,5 @@
 """Turn the HTML and Markdown of a question into the text that a browser shows."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -8,8 +8,6 @@ For example, in “A.甲 B.乙 C.A和B” (“C. A and B”) the last A and B ar
 is neither the next letter nor set apart by a space.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Collection, Iterable, Mapping

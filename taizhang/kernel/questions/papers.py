@@ -17,8 +17,6 @@ B.五年” and “答案：A” take the meanings 3, 4 and 1. The questions rem
 `answers.resolve_question`, because a later key may still answer them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise, takewhile

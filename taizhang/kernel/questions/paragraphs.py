@@ -1,7 +1,5 @@
 """Patterns that classify the lines of a test paper, and functions that split paragraphs and table rows into lines."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """An exam question, its unvalidated draft from an imported file, and the result of reading such a file."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum

@@ -8,8 +8,6 @@ The row's options are read first, then its answers, and lastly `_rearrange` move
 A refusal is stored in the draft and not raised, so that the other rows are still read.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -8,8 +8,6 @@ sheet. Lastly `_report` accounts for the tables that could not be read.
 The user's *corrections*, such as `meaning:C=answer`, override these guesses. See `kernel/tables/corrections.py`.
 """
 
-from __future__ import annotations
-
 import pickle
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

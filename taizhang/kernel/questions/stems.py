@@ -1,7 +1,5 @@
 """Extract answers, options and explanations that are embedded in the text of a draft question."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -8,8 +8,6 @@ and the sheets are read again. Titles and rows without a question are then exclu
 kind of the questions below it. Row numbers count from 1, whereas `head.first` and `head.last` count from 0.
 """
 
-from __future__ import annotations
-
 from bisect import bisect
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace

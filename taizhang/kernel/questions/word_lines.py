@@ -1,7 +1,5 @@
 """Convert the paragraphs and tables of a Word exam paper into text lines and sheets."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

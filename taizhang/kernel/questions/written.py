@@ -9,8 +9,6 @@ from `TEXT` through `OPTIONS` and `ANSWERED` to "explanation". A *sign* is an an
 true or false (`marks.is_sign`).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

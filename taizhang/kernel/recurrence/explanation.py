@@ -1,7 +1,5 @@
 """Describe a Rhythm in Chinese and English, from the same parts that drive its dates."""
 
-from __future__ import annotations
-
 from taizhang.kernel.language import localize, ordinal, plural
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import month_name

@@ -1,7 +1,5 @@
 """The building blocks that turn a schedule into dated occurrences: frequencies, windows and offsets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """Parsing and validation of the rhythms (schedules) in a rule pack."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from datetime import date, datetime
 from functools import cache

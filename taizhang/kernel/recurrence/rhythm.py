@@ -1,7 +1,5 @@
 """The `Rhythm` class, a recurring schedule that yields dated occurrences."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date

@@ -1,7 +1,5 @@
 """Parse the conditions of rule packs, which are a small, safe subset of Python's expressions."""
 
-from __future__ import annotations
-
 import ast
 import difflib
 import warnings
@@ -192,7 +190,7 @@ def parse_expression(text: str) -> ast.expr:
             return ast.parse(text, mode="eval").body
     except SyntaxError as error:
         column = min(error.offset or len(text) + 1, len(text) + 1)  # Python gives the offset 0 for the end of the text.
-    except (ValueError, RecursionError, MemoryError):
+    except ValueError, RecursionError, MemoryError:
         column = 1
     raise Refused(
         N_("The condition cannot be read: something is wrong at column {column}."),

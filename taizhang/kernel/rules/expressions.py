@@ -9,8 +9,6 @@ comparisons that decided it, each with `wanted`, which is true unless the test s
 example, if `members >= 7` fails for a branch of five, its `Reason` reads “members: 5 (applies to 7 or more)”.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace

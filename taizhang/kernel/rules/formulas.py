@@ -11,8 +11,6 @@ A *code* is one of the fixed values of a variable, and may be written without qu
 so `A` is that variable's code and not the name of another variable.
 """
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -4,19 +4,17 @@ An unknown value (None) makes any result calculated from it unknown, and any com
 an empty number in a sum, which counts as zero.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal, Overflow
 from functools import cache
-from typing import Any, Protocol, TypeAlias
+from typing import Any, Protocol
 
 from taizhang.kernel.periods import full_years
 
-Value: TypeAlias = Decimal | str | bool | date
+Value = Decimal | str | bool | date
 LITERAL = "literal"
 NAME = "name"
 CALL = "call"

@@ -16,8 +16,6 @@ For example, if 7 of 10 duties are met for a mark of 70, each open duty is a lif
 that begins at 90 has two items.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

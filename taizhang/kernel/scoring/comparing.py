@@ -1,7 +1,5 @@
 """Compare a score with that of an earlier period, and a mark with its group without naming anyone in it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

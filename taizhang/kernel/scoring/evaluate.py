@@ -9,8 +9,6 @@ its denominator is zero. Either way its weight goes to the other parts, except i
 For example, parts with the weights 30, 30 and 40 and the marks 80, 100 and none give 90.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from enum import StrEnum

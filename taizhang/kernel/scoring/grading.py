@@ -5,8 +5,6 @@ highest ⌊n × share⌋ keep a grade, and the others fall to the next grade and
 the cut fall too, so a quota is never exceeded and equal marks get equal grades.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace

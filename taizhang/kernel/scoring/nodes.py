@@ -1,12 +1,10 @@
 """The nodes of a scheme's tree, the units in which they count, and the facts that they read."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 from fractions import Fraction
-from typing import Protocol, TypeAlias
+from typing import Protocol
 
 from taizhang.kernel.language import localize
 from taizhang.kernel.measures import Measure
@@ -236,9 +234,9 @@ class Adjusted:
     most: int = FULL
 
 
-Amount: TypeAlias = ByCount | ByLine
-Leaf: TypeAlias = ByRate | ByCount | ByLine | ByVotes
-Node: TypeAlias = Leaf | Weighted | Mean | Least | Adjusted
+Amount = ByCount | ByLine
+Leaf = ByRate | ByCount | ByLine | ByVotes
+Node = Leaf | Weighted | Mean | Least | Adjusted
 
 
 def published_leaf(part: Node, by: PeriodKind, most: int) -> ByCount:

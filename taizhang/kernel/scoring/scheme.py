@@ -1,7 +1,5 @@
 """The definition of a `Scheme`: a scoring tree for each category, the grades with their quotas, and vetoes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date

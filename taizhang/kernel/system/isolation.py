@@ -3,8 +3,6 @@
 Libraries for workbooks and PDFs reserve whatever a file announces, and some end their process when that fails.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import pickle
@@ -15,7 +13,7 @@ import sys
 from collections.abc import Callable
 from importlib import import_module
 from tempfile import TemporaryFile
-from typing import IO, Any, TypeVar, cast
+from typing import IO, Any, cast
 
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.system.interpreter import pin_imports
@@ -32,8 +30,6 @@ EXHAUSTED = 3  # The exit code of a child process that ran out of memory.
 # The return codes when Python runs out of memory, when a library does, and when the system kills the process.
 ENDS_BY_LIMIT = frozenset({EXHAUSTED, -signal.SIGABRT, -signal.SIGKILL})
 
-Result = TypeVar("Result")
-
 
 class ReaderFailed(Exception):
     """A child process failed to parse a file. The message is its error output."""
@@ -43,7 +39,7 @@ class ReaderExhausted(ReaderFailed):
     """Parsing a file exceeded the child process's limit of memory or time."""
 
 
-def read_isolated(reader: Callable[[IO[bytes]], Result], file: IO[bytes], seconds: int | None = None) -> Result:
+def read_isolated[Result](reader: Callable[[IO[bytes]], Result], file: IO[bytes], seconds: int | None = None) -> Result:
     """Run `reader(file)` in a child process with limited memory and time, and return its result.
 
     A `Refused` from `reader` is raised again. `reader` must be a top-level function of a module with few imports, and
@@ -58,7 +54,7 @@ def read_isolated(reader: Callable[[IO[bytes]], Result], file: IO[bytes], second
     return result
 
 
-def call_isolated(function: Callable[..., Result], *arguments: object, seconds: int | None = None) -> Result:
+def call_isolated[Result](function: Callable[..., Result], *arguments: object, seconds: int | None = None) -> Result:
     """Run the top-level `function` on `arguments` in a child process with limited memory and time."""
     with TemporaryFile() as file:
         pickle.dump((function, arguments), file)

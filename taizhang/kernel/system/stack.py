@@ -7,15 +7,11 @@ Without this, a secretary's pages take 7% more processor time on Python 3.11.
 """
 
 from collections.abc import Callable
-from typing import ParamSpec, TypeVar
-
-P = ParamSpec("P")
-R = TypeVar("R")
 
 SLOTS = 2**15  # Slots of eight bytes. As many again are left free, which is enough for a few thousand frames.
 
 
-def call_with_room(function: Callable[P, R], /, *args: P.args, **values: P.kwargs) -> R:
+def call_with_room[**P, R](function: Callable[P, R], /, *args: P.args, **values: P.kwargs) -> R:
     """Call `function` with a large stack chunk reserved, so that its nested calls need no new chunks."""
     return function(*args, **values)
 

@@ -14,8 +14,6 @@ Rows are indexes from 0, but `roles` and `Sheet.verbatim` are keyed by row numbe
 therefore means the row above.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Read the values of an .xlsx workbook's cells. Call it only through `read_isolated`."""
 
-from __future__ import annotations
-
 from typing import IO, Any
 
 from python_calamine import CalamineWorkbook, SheetVisibleEnum

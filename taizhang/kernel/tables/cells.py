@@ -1,7 +1,5 @@
 """The `Sheet` type, and the conversion of its cells to text."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -9,8 +9,6 @@ correct total spans. The evidence is the total's label, and whether the entries 
 section line, or lack the usual columns.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from decimal import Decimal

@@ -11,8 +11,6 @@ which may give an item several columns, its *places*. This module refines that m
 For example, if two columns match the same item and differ in some row, they are rivals, and only the first is read.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace

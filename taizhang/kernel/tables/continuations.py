@@ -9,8 +9,6 @@ of that text it is. For example, a table with the columns Village and Households
 one table with Village, Households and Income, in whichever order the part lists the villages.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

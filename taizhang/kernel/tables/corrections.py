@@ -13,8 +13,6 @@ The key is a name, a colon and a reference, which may begin with a sheet as in `
 `Sheet.corrections`, where the table reader finds it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

@@ -9,8 +9,6 @@ A number is scaled, rounded and fitted into the `NumberLayout` of its section. F
 is written token by token.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -11,8 +11,6 @@ the columns. `check_first_rows` instead uses the stated totals as evidence.
 An entry that is `known` is certainly data (see `rows.Entry`), and is never left out here.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Refuse sheets whose merged ranges or texts are so large that analysing them would take too long."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 

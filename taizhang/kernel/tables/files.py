@@ -1,7 +1,5 @@
 """Read an uploaded file as sheets, choosing the reader by its content rather than its name."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Parse the number formats of spreadsheets, such as #,##0.00 or yyyy"年"m"月" (ECMA-376, part 1, 18.8.31)."""
 
-from __future__ import annotations
-
 import operator
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Interpret a cell's value by its number format, for example as a percentage, a month, a duration or a code."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from datetime import date, datetime, time, timedelta

@@ -15,8 +15,6 @@ A *value* is a number, a date or a long text. One value disqualifies a row as he
 months, years, days or column numbers.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date

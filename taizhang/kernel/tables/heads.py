@@ -8,8 +8,6 @@ merged 党员 (“members”), the column 男 (“male”) has the parts (党员
 would have the same title. Items are matched against the parts.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -9,8 +9,6 @@ continues the running numbers or resembles the entries. For example, a left-out 
 directly below entry 12 is missed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """The size limits for files that are read as tables, and the refusals of files that cannot be read."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from taizhang.kernel.errors import N_, Refused, Word

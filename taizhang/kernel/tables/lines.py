@@ -10,8 +10,6 @@ may also end a longer label, as 小计 (“subtotal”) does in 淮河路小计.
 (“street”) does. "derived" label rows such as 平均 (“average”), and "hints" are words such as 必填 (“required”).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from functools import cache

@@ -11,8 +11,6 @@ an error), its formula and its value. Most patterns allow an XML prefix and any 
 so a cell may be seen twice, and recording it must be idempotent.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field

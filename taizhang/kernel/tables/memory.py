@@ -3,8 +3,6 @@
 Columns are identified by their heading, and rows by their first text.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from hashlib import sha256

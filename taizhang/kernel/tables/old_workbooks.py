@@ -1,7 +1,5 @@
 """Read workbooks of Excel 97–2003, and those that WPS saves as .et. Call it only through `read_isolated`."""
 
-from __future__ import annotations
-
 import io
 import struct
 from typing import IO, Any

@@ -1,7 +1,5 @@
 """Parse a block of a sheet into a `Table`, with the role of each row, its entries, its totals and its units."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice

@@ -1,7 +1,5 @@
 """Collect the rows of a sheet within the limits of an import."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

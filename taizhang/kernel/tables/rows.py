@@ -13,8 +13,6 @@
 always a row number from 1, whereas `rows`, `head.first` and `head.last` are indexes from 0.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice

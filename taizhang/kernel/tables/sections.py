@@ -9,8 +9,6 @@ has both names, and `nearest` is the street. The *kind* of an organisation is th
 (“street”), 社区 (“community”) or 支部 (“branch”). See `lines.find_kind`.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from itertools import islice

@@ -12,8 +12,6 @@ use `_read_tables`, which takes these steps:
 `list_skipped_tables` and `find_lost_cells` account for the rest of the file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, pairwise

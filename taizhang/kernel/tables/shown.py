@@ -1,7 +1,5 @@
 """Subclasses of float, str, date and time that also carry a cell's number format, so that it can be displayed."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, time, timedelta
 from typing import Any, Self, SupportsIndex
 

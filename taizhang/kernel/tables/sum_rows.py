@@ -14,8 +14,6 @@ For example, a street with only the amount 300, above two fuller rows of project
 `reading.py` takes sure totals out of the entries, and marks the others as doubtful.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import Counter

@@ -1,7 +1,5 @@
 """A table of a sheet: the role of each row, the meaning of each column, and the entries that were read."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, field
 

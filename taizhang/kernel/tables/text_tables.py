@@ -1,7 +1,5 @@
 """Read a table that was saved as text: CSV, or with semicolons, tabs or bars between its cells."""
 
-from __future__ import annotations
-
 import csv
 import io
 from collections import Counter

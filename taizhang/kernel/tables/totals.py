@@ -1,7 +1,5 @@
 """Compare the totals written in a sheet with the sums of the rows that were read, to verify the reading."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Find the units of a table's numbers, mainly of money, in its cells, its headings and the lines above it."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable, Iterable, Sequence

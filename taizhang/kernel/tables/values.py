@@ -9,8 +9,6 @@ because a spreadsheet stores 1998.10 in the same way. In the patterns, 年, 月 
 is the hour, 半 is half past, 刻 is a quarter of an hour, and 元 is yuan.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Look up the known headings and cell words of offices' spreadsheets, which `vocabulary.toml` lists."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 import unicodedata

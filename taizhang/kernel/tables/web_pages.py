@@ -1,7 +1,5 @@
 """Read the tables of an HTML page, which many systems export as an .xls file. Call it only through `read_isolated`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import IO, Any

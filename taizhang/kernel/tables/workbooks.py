@@ -1,7 +1,5 @@
 """Read .xlsx workbooks, combining their cell values with the formats and other details in their XML."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path

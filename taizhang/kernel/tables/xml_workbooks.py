@@ -1,7 +1,5 @@
 """Read the XML workbooks of Excel 2003, which systems export as .xls. Call it through `read_isolated`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from datetime import datetime
 from typing import IO, Any

@@ -1,7 +1,5 @@
 """Detect and remove full-width and invisible characters in typed or pasted text."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

@@ -1,7 +1,5 @@
 """The type that describes a burdensome demand which a document may make of lower organisations."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

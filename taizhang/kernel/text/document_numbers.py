@@ -1,7 +1,5 @@
 """Read the number of a document or of a bulletin as people type it, and write it as GB/T 9704-2012 does."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Normalise a person's name for storing and comparing, however it was typed, pasted or exported."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

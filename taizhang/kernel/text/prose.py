@@ -8,8 +8,6 @@ The Measures on government mobile apps (Guobanhan [2026] No. 12), art. 2, forbid
 in, forced likes or installations, and photos as proof.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass

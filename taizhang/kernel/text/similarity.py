@@ -5,8 +5,6 @@ taken from the lowest frequencies of a cosine transform. Filled forms of one kin
 comparison decides.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Hashable, Iterator, Sequence

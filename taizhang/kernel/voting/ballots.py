@@ -52,7 +52,7 @@ class Marks:
     write_ins: Mapping[str, int] = field(default_factory=dict)
     abstained: int = 0
 
-    def __add__(self, other: "Marks") -> "Marks":
+    def __add__(self, other: Marks) -> Marks:
         return Marks(
             dict(Counter(self.votes) + Counter(other.votes)),
             dict(Counter(self.write_ins) + Counter(other.write_ins)),

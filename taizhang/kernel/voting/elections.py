@@ -3,12 +3,9 @@
 The rules come from 中国共产党基层组织选举工作条例 (2020) and 关于党的基层组织任期的意见 (2018).
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Generic, TypeVar
 
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import add_months, add_years
@@ -18,8 +15,6 @@ from taizhang.kernel.voting.share import Share
 NOTICE_MONTHS = 6
 SURPLUS = Share(1, 5)  # A committee election needs this share of the seats as extra candidates.
 SMALLEST_COMMITTEE = 3
-
-K = TypeVar("K", bound=Hashable)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +39,7 @@ class TermOfOffice:
         return add_years(self.ends_on, -1) <= day <= add_years(self.ends_on, 1)
 
 
-def find_entitled(voters: Iterable[K], left_out: Collection[K]) -> list[K]:
+def find_entitled[K: Hashable](voters: Iterable[K], left_out: Collection[K]) -> list[K]:
     """Return the voters expected at an election (应到会): the distinct `voters` not in `left_out`."""
     return [voter for voter in dict.fromkeys(voters) if voter not in left_out]
 
@@ -167,7 +162,7 @@ class Papers:
 
 
 @dataclass(frozen=True, slots=True)
-class RoundResult(Generic[K]):
+class RoundResult[K: Hashable]:
     """The result of one round of an election.
 
     `standing` lists the candidates for the next round, if seats remain open.
@@ -179,7 +174,7 @@ class RoundResult(Generic[K]):
     is_tie: bool = False
 
 
-def decide_round(votes: Mapping[K, int], seats: int, entitled: int) -> RoundResult[K]:
+def decide_round[K: Hashable](votes: Mapping[K, int], seats: int, entitled: int) -> RoundResult[K]:
     """Decide a round of an election, filling the seats with the candidates who have the most votes.
 
     A winner needs the votes of over half of `entitled`. Candidates tied for the last seats go to another round. If too
@@ -197,7 +192,7 @@ def decide_round(votes: Mapping[K, int], seats: int, entitled: int) -> RoundResu
     return RoundResult(chosen, open_seats, _find_best(ranked[len(chosen) :], votes, count_least_candidates(open_seats)))
 
 
-def _find_best(ranked: Sequence[K], votes: Mapping[K, int], number: int) -> tuple[K, ...]:
+def _find_best[K: Hashable](ranked: Sequence[K], votes: Mapping[K, int], number: int) -> tuple[K, ...]:
     best = ranked[:number]
     return tuple(name for name in ranked if best and votes[name] >= votes[best[-1]])
 

@@ -1,7 +1,5 @@
 """Check quorums, motions and elections with integer arithmetic."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from taizhang.kernel.errors import N_, Refused

@@ -1,7 +1,5 @@
 """A required share of voters as an exact fraction, and the kinds of check that use one."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import StrEnum

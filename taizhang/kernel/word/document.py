@@ -4,8 +4,6 @@ A large number in the file cannot inflate the result. For example, a merged cell
 many columns it claims to cover.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 

@@ -1,11 +1,9 @@
 """The limits on the Word files and texts that are read, and the process in which they are read."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from tempfile import TemporaryFile
-from typing import IO, TypeVar
+from typing import IO
 
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.system.isolation import ReaderExhausted, read_isolated
@@ -15,8 +13,6 @@ MOST_COLUMNS = 100  # Word itself allows 63.
 MOST_RUNS = 10_000  # In one paragraph. A run is a stretch of text in one format.
 TAGS_PER_LINE = 30  # An average. A tag of four bytes takes over a hundred bytes of memory once it is parsed.
 LEAST_TAGS = 600_000  # The styles of an empty document alone have thousands of tags.
-
-Result = TypeVar("Result")
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +41,7 @@ class Limits:
         raise Refused(rule, self.remedy, code="templates.too-long", most=f"{most:,}")
 
 
-def read_within_limits(reader: Callable[[IO[bytes]], Result], content: bytes) -> Result:
+def read_within_limits[Result](reader: Callable[[IO[bytes]], Result], content: bytes) -> Result:
     """Run `reader` on `content` in a separate process with limited time and memory. Refuse a file that exceeds them."""
     with TemporaryFile() as file:
         file.write(content)

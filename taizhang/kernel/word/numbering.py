@@ -1,7 +1,5 @@
 """Count the paragraphs of Word's lists, and write the numbers that Word shows before them (ECMA-376, 17.9)."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Open the parts of a Word file (ECMA-376, part 2), and read the settings of their elements."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Find the placeholders of a Word form, such as {{name}}, and replace them with text; the rest stays as it is."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

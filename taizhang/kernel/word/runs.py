@@ -1,7 +1,5 @@
 """Read the text of one paragraph of a Word file, with tracked changes accepted."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

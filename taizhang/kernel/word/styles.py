@@ -1,7 +1,5 @@
 """Resolve the names and list numbering of a Word file's styles, including what they inherit."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from taizhang.kernel.word.package import Element, W, find_child, read_integer, read_setting

@@ -1,7 +1,5 @@
 """Translate the characters of symbol fonts, which show a tick where the file stores a letter."""
 
-from __future__ import annotations
-
 import re
 from string import digits
 

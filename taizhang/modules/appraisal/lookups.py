@@ -1,6 +1,6 @@
 """Find the appraisals, notes and scores that a user may see."""
 
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.db.models import F, Model, Q, QuerySet
@@ -19,10 +19,9 @@ from taizhang.web.ui.shortcuts import first_or_refuse
 VIEW = Permission.RECORDS_VIEW  # Enough to see totals.
 KEEP = Permission.RECORDS_WRITE  # Needed to see names. Only those who write a branch's own records hold it.
 REVIEW = Permission.RECORDS_REVIEW  # Held by the office above, which can be the second person of a ballot.
-M = TypeVar("M", bound=Model)
 
 
-def find_one(rows: QuerySet[M], key: UUID) -> M:
+def find_one[M: Model](rows: QuerySet[M], key: UUID) -> M:
     """Return the row of `rows` with the ID `key`, or refuse with 404 whether or not it exists elsewhere."""
     refusal = Refused(
         N_("This does not exist, or you do not have access to it."),

@@ -19,11 +19,10 @@ from datetime import date
 from decimal import Decimal
 from functools import lru_cache
 from itertools import pairwise
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.contrib.postgres.aggregates import StringAgg
-from django.db.models import Exists, Max, Min, OuterRef, Q, QuerySet, Subquery, Sum, TextField, Value
+from django.db.models import Exists, Max, Min, OuterRef, Q, QuerySet, StringAgg, Subquery, Sum, TextField, Value
 from django.db.models.functions import Concat
 
 from taizhang.core.days import LockedDay
@@ -39,9 +38,9 @@ from taizhang.kernel.periods import add_months
 from taizhang.modules.dues.members import NOT_PAYING, Member, find_assessments, load_members
 from taizhang.modules.dues.models import Assessment, Payment, Relief
 
-ChargesByBranch: TypeAlias = Mapping[UUID, Sequence["Charge"]]
+type ChargesByBranch = Mapping[UUID, Sequence[Charge]]
 # The sum of the monthly payments and refunds, and their first and last month.
-Paid: TypeAlias = tuple[Decimal, date, date]
+type Paid = tuple[Decimal, date, date]
 NOTHING_PAID: Paid = (ZERO, date.max, date.min)
 
 
@@ -177,7 +176,7 @@ def _load_assessments(is_theirs: Q, on: date) -> dict[UUID, str]:
     """
     assessments = find_assessments(on).filter(is_theirs).exclude(known_from__gt=on).order_by()
     line = Concat("starts_on", Value(" "), "amount", Value(" "), "paid_through", output_field=TextField())
-    lines = StringAgg(line, "\n", order_by=("starts_on", "recorded_at", "id"))
+    lines = StringAgg(line, Value("\n"), order_by=("starts_on", "recorded_at", "id"))
     return dict(assessments.values_list("person").annotate(lines=lines))
 
 

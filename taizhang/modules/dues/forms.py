@@ -236,7 +236,7 @@ class BandForm(forms.Form):
         """Parse the rate, which may be typed with or without a percent sign."""
         try:
             return read_percentage(self.cleaned_data["percent"])
-        except (ValueError, InvalidOperation):
+        except ValueError, InvalidOperation:
             raise forms.ValidationError(gettext("Enter the rate in digits, such as 1.5."), code="invalid") from None
 
     @property

@@ -1,7 +1,6 @@
 """Find the members and the entries of dues that the user may access."""
 
 from datetime import date
-from typing import TypeVar
 from uuid import UUID
 
 from django.db.models import Q, QuerySet
@@ -20,7 +19,6 @@ VIEW = Permission.DUES_VIEW
 COLLECT = Permission.DUES_COLLECT
 REMIT = Permission.DUES_REMIT
 APPROVE = Permission.DUES_APPROVE
-Row = TypeVar("Row", bound=Withdrawable)
 
 
 def may(request: PageRequest, permission: Permission, place: Placement) -> bool:
@@ -53,7 +51,7 @@ def find_creditor(request: PageRequest, place: Placement, key: UUID) -> Member:
     return members[0]
 
 
-def find_entry(request: PageRequest, rows: QuerySet[Row], key: UUID, permission: Permission) -> Row:
+def find_entry[Row: Withdrawable](request: PageRequest, rows: QuerySet[Row], key: UUID, permission: Permission) -> Row:
     """Find the dues row `key` in an organisation for which the user has `permission`, or refuse with 404."""
     return first_or_refuse(within(request, rows.filter(pk=key), permission), unknown_entry_error())
 

@@ -2,7 +2,7 @@
 
 from datetime import date
 from decimal import Decimal
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, When
@@ -19,10 +19,8 @@ from taizhang.domain.orgs.models import Organization, Person, PlacedQuerySet
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.dues.bands import Band, DuesRates
 
-M = TypeVar("M", bound=models.Model)
 
-
-def money_field() -> "models.DecimalField[Decimal, Decimal]":
+def money_field() -> models.DecimalField[Decimal, Decimal]:
     """Create a column of yuan, to the cent."""
     return models.DecimalField(max_digits=12, decimal_places=2)
 
@@ -36,7 +34,7 @@ def select_seals(moment_field: str) -> SealQuerySet:
     return Seal.objects.at_moment(OuterRef(moment_field)).of(OuterRef("organization"))
 
 
-class WithdrawableQuerySet(PlacedQuerySet[M]):
+class WithdrawableQuerySet[M: models.Model](PlacedQuerySet[M]):
     """A queryset of dues rows that can be withdrawn."""
 
     def active(self) -> Self:
@@ -67,7 +65,7 @@ class WithdrawableQuerySet(PlacedQuerySet[M]):
         return self.annotate(reversed_on=Case(When(withdrawn_at__isnull=False, then=Subquery(days[:1]))))
 
 
-class BookedQuerySet(WithdrawableQuerySet[M]):
+class BookedQuerySet[M: models.Model](WithdrawableQuerySet[M]):
     """A queryset of payments or remittances, whose booking date may be later than their payment date."""
 
     def booked(self, day_field: str, on: date = date.max) -> models.QuerySet[Any]:

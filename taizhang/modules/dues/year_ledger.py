@@ -15,7 +15,7 @@ from datetime import date
 from decimal import Decimal
 from enum import Enum, auto
 from operator import add
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Q, QuerySet, Sum
@@ -40,7 +40,7 @@ COLLECTING = (Kind.BRANCH, Kind.JOINT_BRANCH)
 # The fields of a placement that the ledger reads.
 PLACE_FIELDS = ("organization", "path", "kind", "name", "starts_on", "ends_on")
 BRANCHES_AT_ONCE = 100  # The number of branches whose members are held in memory together.
-Keys: TypeAlias = "Collection[UUID] | QuerySet[Any, Any]"
+type Keys = Collection[UUID] | QuerySet[Any, Any]
 
 
 class Mark(Enum):
@@ -64,9 +64,9 @@ class Sums:
     # Payments withdrawn after a lock, which stay in their own year's receipts and are deducted in the open year.
     reversals: Decimal = ZERO
 
-    def __add__(self, other: "Sums") -> "Sums":
+    def __add__(self, other: Sums) -> Sums:
         return Sums(
-            tuple(map(add, self.months, other.months)),
+            tuple(map(add, self.months, other.months, strict=True)),
             self.in_other_years + other.in_other_years,
             self.for_other_years + other.for_other_years,
             self.voluntary + other.voluntary,
@@ -204,7 +204,11 @@ class YearLedger:
             person_sums[payment.organization_id] = person_sums.get(payment.organization_id, Sums()) + reversal
         last_day = min(self.year.last, self.on)
         memberships = Membership.objects.between(self.year.first, last_day).filter(organization__in=places)
-        people = memberships.values("person").union(Person.objects.filter(pk__in=list(sums)).order_by().values("pk")).order_by()
+        people = (
+            memberships.values("person")
+            .union(Person.objects.filter(pk__in=list(sums)).order_by().values("pk"))
+            .order_by()
+        )
         lines = defaultdict[UUID, list[LedgerLine]](list)
         until = last_day if isinstance(self.on, LockedDay) else None
         for member in load_members(people, self.on, self.find_payments(), until):

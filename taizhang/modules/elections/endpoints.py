@@ -1,7 +1,7 @@
 """API endpoints for terms of office, and for running a paper election from opening to confirmation."""
 
 from collections.abc import Callable, Sequence
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 from uuid import UUID
 
 from pydantic import Field
@@ -30,7 +30,6 @@ from taizhang.web.api.schemas import Because, Body, Count, Limit, Name, Sent, Wo
 from taizhang.web.ui.pages import PageRequest, find_organization, within
 
 MOST_PEOPLE = preparation.LARGEST_MEETING
-T = TypeVar("T")
 ElectionBody: Any = build_body(ElectionEntry, Sent)
 CountBody: Any = build_body(CountEntry, Sent)
 
@@ -188,7 +187,7 @@ def returning(request: PageRequest, key: UUID, body: Because) -> ElectionWhole |
     return _change(request, key, body, confirmation.return_election, because=body.because)
 
 
-def _map_people(lines: Sequence[tuple[UUID, T]]) -> dict[UUID, T]:
+def _map_people[T](lines: Sequence[tuple[UUID, T]]) -> dict[UUID, T]:
     """Turn (person, value) pairs into a dict, and refuse a person who is listed twice."""
     if len(dict(lines)) < len(lines):
         raise Refused(N_("Somebody is in the list twice."), N_("Remove the repetition."), code="elections.twice")

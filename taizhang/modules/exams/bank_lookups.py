@@ -3,7 +3,7 @@
 A user who can still sit an exam is refused everything that shows its answers.
 """
 
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Count, Model, Q, QuerySet
@@ -19,7 +19,6 @@ from taizhang.web.ui.pages import PageRequest, find_highest_organization, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 SET = Permission.EXAMS_SET
-M = TypeVar("M", bound=Model)
 
 
 def find_visible_banks(request: PageRequest) -> QuerySet[Any]:
@@ -87,7 +86,7 @@ def find_office(request: PageRequest) -> Organization:
     return place.organization
 
 
-def _find_one(rows: QuerySet[M], key: UUID) -> M:
+def _find_one[M: Model](rows: QuerySet[M], key: UUID) -> M:
     return first_or_refuse(rows.filter(pk=key), _unknown())
 
 

@@ -1,7 +1,7 @@
 """Models of the panel of experts: its members, consultations, diagnoses, prescriptions and meetings."""
 
 from datetime import date
-from typing import Self, TypeAlias
+from typing import Self
 
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
@@ -21,7 +21,7 @@ from taizhang.domain.orgs.models.placement import (
 )
 from taizhang.domain.records.models import Activity
 
-PlacedConsultation: TypeAlias = "WithAnnotations[Consultation, ConsultationColumns]"
+type PlacedConsultation = WithAnnotations[Consultation, ConsultationColumns]
 
 
 class Stage(models.TextChoices):

@@ -292,7 +292,8 @@ def _read_histories(rows: Iterable[Any]) -> defaultdict[UUID, StudyHistory]:
     to_days = cache(_to_days)
     for person_id, name, starts, ends in rows:
         history = histories[person_id]
-        setattr(history, name, (*getattr(history, name), *map(to_lesson if name in TIMES else to_days, starts, ends)))
+        added = map(to_lesson if name in TIMES else to_days, starts, ends, strict=True)
+        setattr(history, name, (*getattr(history, name), *added))
     return histories
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
-from typing import TypeVar
 from uuid import UUID
 
 from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery
@@ -38,7 +37,6 @@ MEMBERS = Permission.RECORDS_WRITE
 VIEW = Permission.REGISTERS_VIEW
 INVITE = Permission.REGISTERS_WRITE
 OFFER = Permission.COURSES_OFFER
-M = TypeVar("M", bound=Model)
 
 
 @dataclass(frozen=True, slots=True)
@@ -190,7 +188,7 @@ def find_home_lesson(request: PageRequest, key: UUID) -> HomeLesson:
     return _find_one(within(request, HomeLesson.objects.all(), MEMBERS), key)
 
 
-def _find_one(rows: QuerySet[M], key: UUID) -> M:
+def _find_one[M: Model](rows: QuerySet[M], key: UUID) -> M:
     refusal = Refused(
         N_("There is no such course, invitation or lesson, or you do not have access to it."),
         N_("Look for it in the list."),

@@ -4,7 +4,7 @@ Hours of study are calculated from these rows, and are never stored.
 """
 
 from datetime import datetime
-from typing import Self, TypeAlias
+from typing import Self
 
 from django.db import models
 from django.db.models import F, OuterRef, Q, Subquery
@@ -16,9 +16,9 @@ from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQueryS
 from taizhang.domain.registers.models import LogRow
 from taizhang.modules.learning.calculation import Lesson
 
-PlacedCourse: TypeAlias = "WithAnnotations[Course, PlaceColumns]"
-PlacedShare: TypeAlias = "WithAnnotations[Share, PlaceColumns]"
-PlacedInvitation: TypeAlias = "WithAnnotations[Invitation, PlaceColumns]"
+type PlacedCourse = WithAnnotations[Course, PlaceColumns]
+type PlacedShare = WithAnnotations[Share, PlaceColumns]
+type PlacedInvitation = WithAnnotations[Invitation, PlaceColumns]
 
 
 class CourseQuerySet(PlacedQuerySet[PlacedCourse]):

@@ -49,12 +49,12 @@ class Seating:
     pools: list[Pool]
 
     @classmethod
-    def load(cls, course: Course, on: date) -> "Seating":
+    def load(cls, course: Course, on: date) -> Seating:
         """Load a course's quotas of places and its invitations."""
         return cls.load_many([course], on)[course.pk]
 
     @classmethod
-    def load_many(cls, courses: Sequence[Course], on: date) -> dict[UUID, "Seating"]:
+    def load_many(cls, courses: Sequence[Course], on: date) -> dict[UUID, Seating]:
         """Load the `Seating` (the allocation of places) of several courses in two queries, keyed by course ID.
 
         An invitation counts against the quota that covered its branch on the day of the invitation.

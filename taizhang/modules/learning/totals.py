@@ -61,13 +61,13 @@ class HourTotals:
     exact_hours: Fraction = Fraction(0)  # Only the hours of members who owe hours are included.
 
     @classmethod
-    def of(cls, progresses: Collection[Progress]) -> "HourTotals":
+    def of(cls, progresses: Collection[Progress]) -> HourTotals:
         """Build the totals from the `Progress` of each member."""
         counts = Counter(progress.outcome for progress in progresses)
         hours = sum((progress.exact_hours for progress in progresses if progress.requirement), Fraction(0))
         return cls(counts[Outcome.MET], counts[Outcome.OPEN], counts[Outcome.NOT_APPLICABLE], hours)
 
-    def __add__(self, other: "HourTotals") -> "HourTotals":
+    def __add__(self, other: HourTotals) -> HourTotals:
         return HourTotals(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
 
     @property
@@ -120,7 +120,7 @@ def list_member_outcomes(
     """
     judge = cache(partial(_judge, norm=rule.norm))
     return {
-        branch: list(zip(split_keys(keys), map(judge, minutes, required), minutes, required, strict=True))
+        branch: list(zip(split_keys(keys), map(judge, minutes, required, strict=True), minutes, required, strict=True))
         for branch, keys, minutes, required in _list_branches(path, rule, on, known_on, since)
     }
 

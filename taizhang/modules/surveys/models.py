@@ -1,7 +1,7 @@
 """Models of surveys and of the cases that respondents file. Questions and counts are stored in a `Ballot`."""
 
 from datetime import date
-from typing import Self, TypeAlias
+from typing import Self
 
 from django.db import models
 from django.db.models import F, Q
@@ -15,7 +15,7 @@ from taizhang.domain.cases.models import Case
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.kernel.measures import Measure
 
-PlacedSurvey: TypeAlias = "WithAnnotations[Survey, PlaceColumns]"
+type PlacedSurvey = WithAnnotations[Survey, PlaceColumns]
 
 
 class Audience(models.TextChoices):

@@ -1,11 +1,8 @@
 """The results of surveys as fields of documents."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
-from typing import TypeAlias
 from uuid import UUID
 
 from django.utils import translation
@@ -26,7 +23,7 @@ from taizhang.modules.surveys.models import Audience, PlacedSurvey, Survey
 from taizhang.modules.surveys.queries import measure_satisfaction
 
 NOUN = "survey"
-Pair: TypeAlias = "tuple[PlacedSurvey, PlacedSurvey | None]"  # A survey and the previous one.
+type Pair = tuple[PlacedSurvey, PlacedSurvey | None]  # A survey and the previous one.
 
 
 def list_results(scope: Scope) -> Sequence[FieldValues]:

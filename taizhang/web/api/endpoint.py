@@ -7,7 +7,7 @@ from datetime import date
 from enum import Enum
 from functools import wraps
 from types import UnionType
-from typing import Any, TypeVar, Union, get_args, get_origin, get_type_hints
+from typing import Any, Union, get_args, get_origin, get_type_hints
 from uuid import UUID
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
@@ -25,7 +25,6 @@ View = Callable[..., Any]
 MEGABYTE = 1024 * 1024
 # The permissions that an API key may carry, in the order in which endpoints declare them.
 PERMISSIONS: dict[Permission, None] = {}
-F = TypeVar("F", bound=Filter)
 Schema = dict[str, Any]
 LONGEST = 200  # The most characters in a query parameter.
 # Filter fields that are skipped: only pages use "sort" and "columns", and every GET has "on" anyway.
@@ -47,7 +46,7 @@ PARTS: dict[str, Schema] = {
     "before": {**TEXT, "maxLength": 2000},
     "limit": {"type": "integer", "minimum": 1, "maximum": MOST},
 }
-ENDPOINTS: list["Endpoint"] = []
+ENDPOINTS: list[Endpoint] = []
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -152,7 +151,7 @@ def check_parameters(request: HttpRequest, endpoint: Endpoint) -> None:
             raise _unreadable(name)
 
 
-def read_filter(request: PageRequest, kind: type[F]) -> F:
+def read_filter[F: Filter](request: PageRequest, kind: type[F]) -> F:
     """Build the list filter of the class `kind` from the request's query string."""
     return kind.from_query(request.GET)
 

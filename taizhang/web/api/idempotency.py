@@ -6,7 +6,7 @@ The module also has shared helpers for rows with a date range.
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.db import transaction
@@ -26,8 +26,6 @@ from taizhang.web.api.responses import Created, Items, require_match, require_ve
 from taizhang.web.api.schemas import Day, Sent
 from taizhang.web.orgs.views.posts import get_row_of_organization
 from taizhang.web.ui.pages import PageRequest
-
-T = TypeVar("T")
 
 
 @contextmanager
@@ -64,7 +62,7 @@ def act_once(request: PageRequest, body: Sent, act: Callable[[], object]) -> boo
     return not is_repeated
 
 
-def refuse_used_identifier(rows: "QuerySet[Any]") -> None:
+def refuse_used_identifier(rows: QuerySet[Any]) -> None:
     """Refuse a client-chosen ID that is already in use. `rows` is the query for existing rows with that ID."""
     if rows.exists():
         raise other_content_error()
@@ -97,7 +95,7 @@ class EndSent(Sent):
     on: Day
 
 
-def add_dated(
+def add_dated[T](
     request: PageRequest, body: Sent, read_items: Callable[[], Items[T]], act: Callable[[], object]
 ) -> Items[T] | Created:
     """Call `act` unless the request is a repetition, and return the resulting list from `read_items()`.
@@ -111,7 +109,7 @@ def add_dated(
     return answer if is_repeated else Created(answer)
 
 
-def change_dated(
+def change_dated[T](
     request: PageRequest,
     body: Sent,
     rows: QuerySet[Any],

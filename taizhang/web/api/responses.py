@@ -5,7 +5,7 @@ import json
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic, Literal, Self, TypeVar
+from typing import Any, Literal, Self
 from urllib.parse import quote
 from uuid import UUID
 
@@ -26,7 +26,6 @@ from taizhang.web.ui.pages import PageRequest, signed_in_account
 from taizhang.web.ui.seen import get_present_version
 from taizhang.web.ui.templating import change_query
 
-T = TypeVar("T")
 # The default and the largest number of items on a page of a list.
 USUAL = 50
 MOST = 200
@@ -47,13 +46,13 @@ class Number(Schema):
     rows: str = Field(description="The URL of the rows that are counted")
 
 
-class Items(Schema, Generic[T]):
+class Items[T](Schema):
     """A complete list, which is short enough to need no pagination."""
 
     items: list[T]
 
 
-class Page(Schema, Generic[T]):
+class Page[T](Schema):
     """One page of a paginated list."""
 
     items: list[T]
@@ -118,7 +117,7 @@ def require_version(request: PageRequest) -> None:
         raise stale_error()
 
 
-def paginate(
+def paginate[T](
     request: PageRequest, rows: QuerySet[Any], order: Sequence[str], make: Callable[[list[Any]], Iterable[T]]
 ) -> Page[T]:
     """Return the page of `rows` that `?after=`, `?before=` and `?limit=` select.

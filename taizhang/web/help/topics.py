@@ -65,7 +65,7 @@ class HelpText:
     en: str
 
     @classmethod
-    def read(cls, given: Mapping[str, Any]) -> "HelpText":
+    def read(cls, given: Mapping[str, Any]) -> HelpText:
         """Build a help text from a YAML mapping with the keys "zh" and "en"."""
         return cls(str(given["zh"]).strip(), str(given["en"]).strip())
 
@@ -73,7 +73,7 @@ class HelpText:
         """Return the help text as plain text, with its labels and page names filled in."""
         return "".join(text for text, _address in self._parts(()))
 
-    def marked(self, posts: Iterable["Post"] = ()) -> Markup:
+    def marked(self, posts: Iterable[Post] = ()) -> Markup:
         """Return the help text as HTML, with quoted labels in bold and page references as links.
 
         Each link has the name that the page has in the menu of `posts`, the reader's kinds of user.

@@ -432,7 +432,7 @@ class HistoryPage:
 
 def build_history_page(
     request: PageRequest,
-    rows: "QuerySet[AuditEntry]",
+    rows: QuerySet[AuditEntry],
     *,
     detailed: bool = True,
     formatter: ChangeFormatter | None = None,

@@ -259,12 +259,12 @@ def find_register(request: PageRequest, name: str) -> Register:
     return register
 
 
-def filter_by_register(register: Register) -> "QuerySet[AuditEntry]":
+def filter_by_register(register: Register) -> QuerySet[AuditEntry]:
     """Find the audit entries with the verbs of a district-wide data set, such as the calendar."""
     return AuditEntry.objects.filter(_verbs(register.verbs))
 
 
-def filter_by_organization(key: UUID, *, people: bool) -> "QuerySet[AuditEntry]":
+def filter_by_organization(key: UUID, *, people: bool) -> QuerySet[AuditEntry]:
     """Find the audit entries about an organisation, its posts, groups and office, and its merges and splits.
 
     With `people`, also include members' arrivals and departures.
@@ -274,7 +274,7 @@ def filter_by_organization(key: UUID, *, people: bool) -> "QuerySet[AuditEntry]"
     return AuditEntry.objects.filter(Q(subject_id=key) | (either & verbs))
 
 
-def filter_by_person(request: PageRequest, key: UUID) -> "QuerySet[AuditEntry]":
+def filter_by_person(request: PageRequest, key: UUID) -> QuerySet[AuditEntry]:
     """Find the audit entries about a person, including bulk actions that involved them.
 
     They cover personal details, memberships, posts, exemptions and disclosures.
@@ -287,7 +287,7 @@ def filter_by_person(request: PageRequest, key: UUID) -> "QuerySet[AuditEntry]":
     return AuditEntry.objects.filter(Q(subject_id__in=records, subject_kind="person") | bulk_actions)
 
 
-def filter_by_subject(request: PageRequest, subject: Subject) -> "QuerySet[AuditEntry]":
+def filter_by_subject(request: PageRequest, subject: Subject) -> QuerySet[AuditEntry]:
     """Find the audit entries about one database row, `subject`.
 
     A member who may see a gathering only because they are on its attendance roll does not get the entries about
@@ -330,7 +330,7 @@ def _row(subject_kind: SubjectKind, key: UUID) -> Any:
     return _rows(subject_kind, key).first()
 
 
-def _rows(subject_kind: SubjectKind, key: UUID) -> "QuerySet[Any]":
+def _rows(subject_kind: SubjectKind, key: UUID) -> QuerySet[Any]:
     found: QuerySet[Any] = apps.get_model(subject_kind.model)._default_manager.filter(pk=key)
     return found
 

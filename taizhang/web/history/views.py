@@ -70,7 +70,7 @@ def history(request: PageRequest) -> HttpResponse:
 
 
 def _render_entry_history(
-    request: PageRequest, entry: Entry, rows: "QuerySet[AuditEntry]", context: dict[str, Any]
+    request: PageRequest, entry: Entry, rows: QuerySet[AuditEntry], context: dict[str, Any]
 ) -> HttpResponse:
     """Render the history page of a register entry.
 
@@ -97,7 +97,7 @@ def register(request: PageRequest, name: str) -> HttpResponse:
 
 
 def _render_history(
-    request: PageRequest, template: str, rows: "QuerySet[AuditEntry]", context: dict[str, Any]
+    request: PageRequest, template: str, rows: QuerySet[AuditEntry], context: dict[str, Any]
 ) -> HttpResponse:
     """Render one page of a history."""
     page_context = build_history_page(request, rows, detailed=context.get("detailed", True))

@@ -6,7 +6,7 @@ with `PARAMETER`: htmx then gets only that part, and a browser without scripts t
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.insight import Insight
@@ -17,7 +17,6 @@ from taizhang.web.ui.http import is_htmx
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 from taizhang.web.ui.readers import find_cached_for_user
 
-T = TypeVar("T")
 PARAMETER = "insights"
 
 
@@ -51,7 +50,9 @@ def present_insight(situation: Situation, insight: Insight) -> ShownInsight:
     return ShownInsight(insight.heading, addresses.build(counter.read(insight.main_cell)), pieces)
 
 
-def find_when_asked(request: PageRequest, place: Placement, key: tuple[object, ...], find: Callable[[], T]) -> T | None:
+def find_when_asked[T](
+    request: PageRequest, place: Placement, key: tuple[object, ...], find: Callable[[], T]
+) -> T | None:
     """Return an organisation's insights from the cache, or None if they are not cached.
 
     If the URL has the query parameter `PARAMETER`, missing insights are calculated with `find` and cached.

@@ -70,7 +70,7 @@ def read_thresholds(texts: Sequence[str]) -> Thresholds | None:
     try:
         red, amber = sorted(Decimal(text) for text in texts)
         is_valid = 0 <= red <= amber <= 100 and all(len(text) <= LONGEST_THRESHOLD for text in texts)
-    except (InvalidOperation, ValueError):
+    except InvalidOperation, ValueError:
         is_valid = False
     if not is_valid:
         raise Refused(

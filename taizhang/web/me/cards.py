@@ -14,8 +14,8 @@ from taizhang.web.ui.pages import PageRequest
 
 NEAR = timedelta(weeks=3)  # An event counts as current for this long before and after its day.
 
-_line_sources: dict[str, tuple[int, bool, "LineSource"]] = {}
-_sheet_sources: dict[str, "SheetSource"] = {}
+_line_sources: dict[str, tuple[int, bool, LineSource]] = {}
+_sheet_sources: dict[str, SheetSource] = {}
 
 
 @dataclass(frozen=True, slots=True)

@@ -99,14 +99,14 @@ def _typed(request: PageRequest) -> str:
     return next((request.GET[name] for name in TYPED if request.GET.get(name)), "")
 
 
-def _members(request: PageRequest, query: str, permission: Permission) -> "QuerySet[Any, Any]":
+def _members(request: PageRequest, query: str, permission: Permission) -> QuerySet[Any, Any]:
     rows: QuerySet[Any] = within(request, Membership.objects.on(request.on), permission)
     contain = matches_words(query, "person__search") if query.strip() else Q(pk__in=[])
     ordered = rows.filter(contain).order_by("person__sort_key", "person_id")
     return ordered.values(*NAME_COLUMNS, "group__name", "organization_id", "org_name")
 
 
-def _find_by_name(members: "QuerySet[Any, Any]", name: str) -> list[Any]:
+def _find_by_name(members: QuerySet[Any, Any], name: str) -> list[Any]:
     """Find members of exactly that name, else those whose name contains it."""
     return list(members.filter(person__name=normal_name(name))[: NAMED + 1]) or list(members[: NAMED + 1])
 

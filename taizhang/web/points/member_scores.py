@@ -19,7 +19,7 @@ from taizhang.web.me.cards import Line
 from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
-_scorers: list["Scorer"] = []
+_scorers: list[Scorer] = []
 
 
 class Scorer(NamedTuple):

@@ -60,7 +60,7 @@ class ChangedField(NamedTuple):
     after: str
 
 
-def describe_changes(details: Mapping[str, Any], formatter: "RecordChangeFormatter") -> list[ChangedField]:
+def describe_changes(details: Mapping[str, Any], formatter: RecordChangeFormatter) -> list[ChangedField]:
     """List the changes in one entry of the audit trail, in the order of the form."""
     before = details.get("before", {})
     after = details.get("after", {})

@@ -156,7 +156,7 @@ class _DutyStates:
     everyday: Sequence[str]
 
     @classmethod
-    def of(cls, duties: Sequence[Duty], everyday: Sequence[str], today: date) -> "_DutyStates":
+    def of(cls, duties: Sequence[Duty], everyday: Sequence[str], today: date) -> _DutyStates:
         """Find, for each requirement, the duty that a gathering held today would count towards.
 
         A later gathering can make up for an overdue duty, but that duty is chosen only if the current period's duty is

@@ -219,7 +219,7 @@ class FormData:
     revised: Activity | None = None  # The stored record that the values were merged with.
 
     @classmethod
-    def of(cls, values: Mapping[str, Sequence[Any]]) -> "FormData":
+    def of(cls, values: Mapping[str, Sequence[Any]]) -> FormData:
         """Build form data from lists of plain values keyed by input name, such as a draft's body."""
         data = QueryDict(mutable=True)
         for name, entries in values.items():

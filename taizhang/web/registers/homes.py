@@ -24,7 +24,7 @@ from taizhang.web.registers.lookups import PUBLISH, WRITE, find_visible_entries
 from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
-_homes: dict[str, "Home"] = {}
+_homes: dict[str, Home] = {}
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.contrib.postgres.aggregates import ArrayAgg, BoolOr, StringAgg
+from django.contrib.postgres.aggregates import ArrayAgg, BoolOr
 from django.db.models import (
     BooleanField,
     Count,
@@ -20,9 +20,11 @@ from django.db.models import (
     OuterRef,
     Q,
     QuerySet,
+    StringAgg,
     Subquery,
     TextField,
     UUIDField,
+    Value,
 )
 from django.db.models.functions import Cast
 from django.urls import reverse
@@ -210,7 +212,7 @@ def _select_shared(turns: QuerySet[Turn], on: date) -> QuerySet[Any, Any]:
         is_awaited=BoolOr("is_handed_over"),
         late=Count("pk", filter=Q(due_on__lt=on)),
         alerts=Count("pk", filter=~Q(remark_zh="")),
-        periods=StringAgg("remark_en", " ", distinct=True, filter=Q(kind=TurnKind.REPORT)),
+        periods=StringAgg("remark_en", Value(" "), distinct=True, filter=Q(kind=TurnKind.REPORT)),
     )
     return groups.filter(~_is_single()).order_by("-is_awaited", "last_on", *TASK)
 

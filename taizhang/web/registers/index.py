@@ -50,7 +50,7 @@ class RegisterSummary:
     people: int = 0  # The number of distinct people, if the entries are people.
 
     @classmethod
-    def of(cls, count: int, outlooks: Mapping[UUID, Outlook], on: date, people: int) -> "RegisterSummary":
+    def of(cls, count: int, outlooks: Mapping[UUID, Outlook], on: date, people: int) -> RegisterSummary:
         """Summarise the `outlooks` of a register's entries on the day `on`."""
         lights = [outlook.light for outlook in outlooks.values()]
         ahead = [(key, outlook) for key, outlook in outlooks.items() if outlook.due_on and not outlook.is_late(on)]

@@ -302,7 +302,7 @@ def _fits(parts: Sequence[str | Chip], runs: Sequence[Run]) -> bool:
 
     Both must have the same text and the same placeholders in the same order.
     """
-    return len(parts) == len(runs) and all(map(_is_printed_as, parts, runs))
+    return len(parts) == len(runs) and all(map(_is_printed_as, parts, runs, strict=True))
 
 
 def _is_printed_as(part: str | Chip, run: Run) -> bool:

@@ -35,9 +35,9 @@ class Gazetteer:
 
     places: Mapping[str, Place]
     names: Mapping[str, Meaning]
-    former: "Gazetteer | None" = None  # Earlier names, and the organisations that have ended or left the scope.
+    former: Gazetteer | None = None  # Earlier names, and the organisations that have ended or left the scope.
 
-    def include_former(self) -> "Gazetteer":
+    def include_former(self) -> Gazetteer:
         """Return an index of organisation names that also has former organisations and former names.
 
         Current names take precedence.

@@ -395,7 +395,7 @@ def _of_record(search_request: SearchRequest) -> Q:
     return Q(*(Q(title__contains=word) for word in search_request.words.split()))
 
 
-def _as_day(match: "re.Match[str]", on: date) -> date:
+def _as_day(match: re.Match[str], on: date) -> date:
     """Return the date in `match`. Without a year, it is the latest such date on or before `on`."""
     if match["whole"]:
         return date.fromisoformat(match["whole"])

@@ -17,7 +17,7 @@ from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.page_request import PageRequest
 
 Source = Callable[[PageRequest], "QuerySet[Any, Any] | bool"]
-CONCERNS: dict[str, "Concern"] = {}
+CONCERNS: dict[str, Concern] = {}
 
 
 class Concern(NamedTuple):

@@ -26,7 +26,7 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
 from functools import wraps
 from secrets import token_urlsafe
-from typing import Any, Concatenate, ParamSpec
+from typing import Any, Concatenate
 
 from django import forms
 from django.core import signing
@@ -53,10 +53,9 @@ SAVED_STATUSES = (204, 302, 303)
 SHORT_LINES = 6  # For a text with more lines, a conflict shows only the lines that differ.
 MOST_EDITORS = 3
 
-P = ParamSpec("P")
-EditingView = Callable[Concatenate[PageRequest, P], HttpResponse]
+type EditingView[**P] = Callable[Concatenate[PageRequest, P], HttpResponse]
 
-_received: ContextVar[list["Edit"]] = ContextVar("edits that this request has received")
+_received: ContextVar[list[Edit]] = ContextVar("edits that this request has received")
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +71,7 @@ class Baseline:
     readable: bool = True
 
     @classmethod
-    def load(cls, text: str, now: datetime) -> "Baseline":
+    def load(cls, text: str, now: datetime) -> Baseline:
         """Decode the signed hashes that a form submitted, or use newer cached ones if the same page has saved since.
 
         If the signature is invalid, the result has `readable` set to False.
@@ -230,7 +229,7 @@ class Edit:
         return Conflict(item.name, str(item.label), *words, self._name_choice(item), token)
 
 
-def edits(view: EditingView[P]) -> EditingView[P]:
+def edits[**P](view: EditingView[P]) -> EditingView[P]:
     """Decorate an edit view, so that a POST is merged and saved in one transaction while the edited object is locked.
 
     The lock is identified by the first argument in the URL or, if there is none, by the user's account.

@@ -50,7 +50,7 @@ def read_opening(text: str) -> FormOpening | None:
     """Decode a token from `sign_opening`, or return None if it is empty or its signature is wrong."""
     try:
         at, marks = loads(text, salt=OPENING_SALT)
-    except (BadSignature, ValueError):
+    except BadSignature, ValueError:
         return None
     return FormOpening(float(at), frozenset(marks))
 

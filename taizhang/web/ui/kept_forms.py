@@ -48,7 +48,7 @@ def keep_form(request: HttpRequest, *, renews_token: bool = False) -> KeptForm |
         if not _may_keep(request, is_own=is_own, renews_token=renews_token):
             return None
         data = request.POST.copy()
-    except (BadRequest, MultiPartParserError, OSError, SuspiciousOperation):
+    except BadRequest, MultiPartParserError, OSError, SuspiciousOperation:
         return None
     if not data or _has_secret(data):
         return None

@@ -40,12 +40,12 @@ class Item:
     @classmethod
     def at(
         cls, url: str, permission: Permission | None = None, *offers: Offer, also_under: tuple[str, ...] = ()
-    ) -> "Item":
+    ) -> Item:
         """Build the menu item for the page at `url`, with its label from `page_names.NAMES`."""
         return cls(NAMES[url], url, permission=permission, offers=offers or (Offer(),), also_under=also_under)
 
     @classmethod
-    def optional(cls, url: str, permission: Permission, *offers: Offer) -> "Item":
+    def optional(cls, url: str, permission: Permission, *offers: Offer) -> Item:
         """Build the menu item of an optional feature.
 
         Its tab appears only if the district has data or a duty for that feature.
@@ -68,7 +68,7 @@ class Subject:
     starts_group: bool = False  # Whether a divider precedes it in the side menu.
 
     @classmethod
-    def of(cls, item: Item, icon: str = "", *, phone: bool = False, desk: bool = True) -> "Subject":
+    def of(cls, item: Item, icon: str = "", *, phone: bool = False, desk: bool = True) -> Subject:
         """Build a menu entry that consists of the single page `item`."""
         return cls(item.label, icon or item.icon, (item,), phone=phone, desk=desk)
 

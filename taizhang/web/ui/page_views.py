@@ -32,7 +32,7 @@ class PageView:
     offer: Callable[[PageRequest], object] = lambda _request: None
 
     @classmethod
-    def at(cls, url: str, permission: Permission) -> "PageView":
+    def at(cls, url: str, permission: Permission) -> PageView:
         """Build the tab for the view at `url`, with its label from `page_names.VIEW_NAMES`."""
         return cls(VIEW_NAMES[url], url, permission)
 

@@ -25,7 +25,7 @@ from contextlib import nullcontext
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import partial, wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar, cast
+from typing import Any, Concatenate, cast
 
 from django.conf import settings
 from django.contrib.messages import get_messages
@@ -74,13 +74,10 @@ READING_METHODS = ("GET", "HEAD")
 # Nearly every page names members, and offices share computers, so a browser may cache only these.
 STORABLE_PATHS = ("/organizations/", "/wall/", "/me/filters/")
 ABOUT_PEOPLE = (Permission.PEOPLE_VIEW, Permission.PEOPLE_EDIT, Permission.PEOPLE_REVEAL, Permission.RECORDS_VIEW)
-Rows = TypeVar("Rows", bound=QuerySet[Any])
-P = ParamSpec("P")
-T = TypeVar("T")
-DjangoView = Callable[Concatenate[HttpRequest, P], HttpResponseBase]
+type DjangoView[**P] = Callable[Concatenate[HttpRequest, P], HttpResponseBase]
 SEARCH_URL = "/search/"
 HELP_URL = "/help/"
-PAGES: dict[str, "Gate"] = {}  # The requirements of each page, keyed by its view's dotted path.
+PAGES: dict[str, Gate] = {}  # The requirements of each page, keyed by its view's dotted path.
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,7 +146,7 @@ def read_day(text: str, today: date) -> date:
     )
 
 
-def page(
+def page[**P](
     permission: Permission | None = None,
     *,
     public: bool = False,
@@ -271,7 +268,7 @@ def find_highest_organization(request: PageRequest, permission: Permission | Non
     return _highest(scope, request.today) if scope else None
 
 
-def cached_for_user(
+def cached_for_user[T](
     request: PageRequest,
     key: tuple[object, ...],
     count: Callable[[], T],
@@ -337,7 +334,7 @@ def _unknown_organization(request: PageRequest, code: str) -> Refused:
     )
 
 
-def within(request: PageRequest, rows: Rows, permission: Permission | None = None) -> Rows:
+def within[Rows: QuerySet[Any]](request: PageRequest, rows: Rows, permission: Permission | None = None) -> Rows:
     """Filter `rows` to the organisations in the user's scope, according to today's grants.
 
     `rows` are placements or a `PlacedQuerySet`. They are located in the organisation tree as of `tree_day`.
@@ -379,7 +376,7 @@ def within_then(
     return places.on(day).filter(covered_condition(policy.scope(request.account, required, on=request.today), "path"))
 
 
-def within_or_past(request: PageRequest, rows: Rows, permission: Permission | None = None) -> Rows:
+def within_or_past[Rows: QuerySet[Any]](request: PageRequest, rows: Rows, permission: Permission | None = None) -> Rows:
     """Filter `rows` to the user's scope, including rows from before their organisation moved into that scope.
 
     Use this only to look up one record, or the rows of one chosen organisation. In a wider list, the same rows would be
@@ -399,7 +396,7 @@ def within_or_past(request: PageRequest, rows: Rows, permission: Permission | No
     return rows.filter(reach | _happened_in_scope(request, rows, required) if reads_past else reach)
 
 
-def within_ended(request: PageRequest, rows: Rows, permission: Permission | None = None) -> Rows:
+def within_ended[Rows: QuerySet[Any]](request: PageRequest, rows: Rows, permission: Permission | None = None) -> Rows:
     """Filter `rows` to merged and closed organisations that were last in the user's scope, which `within` omits."""
     scope = policy.scope(request.account, _required_permission(request, permission), on=request.today)
     ended = Placement.objects.filter(ended_before(request.today), covered_condition(scope, "path"))
@@ -448,7 +445,7 @@ def _happened_in_scope(request: PageRequest, rows: Any, permission: Permission) 
     return was_in_scope & (had_begun | _in_scope_today(request, rows, permission))
 
 
-def place_rows(request: PageRequest, rows: Rows) -> Rows:
+def place_rows[Rows: QuerySet[Any]](request: PageRequest, rows: Rows) -> Rows:
     """Annotate `rows` with their organisation's placement on their own date, or else on the page's day.
 
     Rows that already have one, and other kinds of queryset, are returned unchanged.
@@ -463,7 +460,7 @@ def place_rows(request: PageRequest, rows: Rows) -> Rows:
     return rows.placed(Greatest(Value(day), F(f"{rows.organization_field}__founded_on")))
 
 
-def _reached(request: PageRequest, rows: Rows, permission: Permission) -> Rows:
+def _reached[Rows: QuerySet[Any]](request: PageRequest, rows: Rows, permission: Permission) -> Rows:
     """Filter `rows` to organisations that are in the user's scope today, or were when they last existed."""
     if policy.scope(request.account, permission, on=request.today).boundless:
         return rows.filter(org_path__isnull=False) if isinstance(rows, PlacedQuerySet) else rows

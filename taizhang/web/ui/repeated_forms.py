@@ -8,7 +8,7 @@ to.
 from collections.abc import Callable
 from contextlib import suppress
 from contextvars import ContextVar
-from typing import Any, Concatenate, ParamSpec
+from typing import Any, Concatenate
 
 from django.conf import settings
 from django.contrib import messages
@@ -24,12 +24,11 @@ from taizhang.web.ui.kept_forms import CSRF_FIELD, REFERRER_FIELD
 from taizhang.web.ui.page_request import PageRequest
 
 REMEMBERED_FOR = 1800  # seconds
-P = ParamSpec("P")
-View = Callable[Concatenate[PageRequest, P], HttpResponseBase]
+type View[**P] = Callable[Concatenate[PageRequest, P], HttpResponseBase]
 _has_acted: ContextVar[bool] = ContextVar("an action has changed something", default=False)
 
 
-def handle_once(view: View[P]) -> View[P]:
+def handle_once[**P](view: View[P]) -> View[P]:
     """Wrap a view so that a repeat of the session's last successful POST is not processed again.
 
     The repeated request only gets the same redirect. A form that was refused or shown again is not remembered.

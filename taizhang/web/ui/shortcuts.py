@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from typing import TypeVar
 
 from django.db.models import Model, QuerySet
 from django.forms import BaseForm
@@ -12,8 +11,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import UNPROCESSABLE
 from taizhang.web.ui.pages import render_page
-
-Row = TypeVar("Row", bound=Model)
 
 
 @contextmanager
@@ -56,7 +53,7 @@ def read_decision(request: HttpRequest, name: str, *, yes: str = "1", no: str = 
     return answer == yes
 
 
-def first_or_refuse(rows: QuerySet[Row], refusal: Refused) -> Row:
+def first_or_refuse[Row: Model](rows: QuerySet[Row], refusal: Refused) -> Row:
     """Return the first row of a queryset, or raise `refusal` if there is none.
 
     A refusal whose code ends in ".unknown" results in status 404. Unlike Django's `get_object_or_404`, this gives the

@@ -9,7 +9,6 @@ from functools import cache
 from itertools import product
 from math import ceil
 from pathlib import Path
-from typing import TypeVar
 
 from taizhang.core.rule_files.yaml_files import load_yaml
 
@@ -27,7 +26,6 @@ ROW_HEIGHT = 0.866
 LOW_ENOUGH = 3  # The hexagons of any lower shape are large enough.
 
 Cell = tuple[int, int]  # The row, and the distance from the left in half hexagons, both counted from 0.
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +59,7 @@ def build_honeycombs(code: str, names: Mapping[str, str]) -> list[Honeycomb]:
     return [_arrange(parts) for parts in split_evenly(list(names), capacity)]
 
 
-def split_evenly(items: Sequence[T], most: int) -> list[Sequence[T]]:
+def split_evenly[T](items: Sequence[T], most: int) -> list[Sequence[T]]:
     """Split `items` into the fewest chunks of at most `most`, of roughly equal size."""
     size = ceil(len(items) / ceil(len(items) / most)) if items else most
     return [items[start : start + size] for start in range(0, len(items), size)]

@@ -65,7 +65,7 @@ def find_parts(place: Placement, on: date) -> list[MapArea]:
     main_children = streets or [child for child in children if not KIND_RULES[Kind(child.kind)].members] or children
     rest = [child for child in children if child not in main_children]
     names = _shorten([child.name for child in main_children])
-    return [*map(_build_part, main_children, names), *([_build_rest(place, rest)] if rest else [])]
+    return [*map(_build_part, main_children, names, strict=False), *([_build_rest(place, rest)] if rest else [])]
 
 
 def build_pictures(place: Placement, parts: Sequence[MapArea], describe: Callable[[MapArea], Tile]) -> list[Picture]:

@@ -4,7 +4,6 @@ They also record the decisions that an office makes on that page.
 """
 
 from collections.abc import Iterable
-from typing import TypeVar
 from uuid import UUID
 
 from django.db.models import TextChoices
@@ -29,7 +28,6 @@ from taizhang.web.years.rule_rows import list_rule_rows
 from taizhang.web.years.step_rows import StepRows
 from taizhang.web.years.waiting import list_waiting
 
-Choice = TypeVar("Choice", bound=TextChoices)
 PUBLISH = Permission.PACKS_PUBLISH
 CLOSE = Permission.SCORES_CLOSE
 
@@ -147,7 +145,7 @@ def _list_choices(request: PageRequest, closing: OfficeYear) -> dict[str, object
     }
 
 
-def _read_choice(request: PageRequest, name: str, choices: type[Choice]) -> Choice:
+def _read_choice[Choice: TextChoices](request: PageRequest, name: str, choices: type[Choice]) -> Choice:
     if request.POST.get(name) not in choices.values:
         raise Refused(
             N_("The form did not say what you decided, so nothing was changed."),

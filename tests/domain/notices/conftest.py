@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.domain.notices.sinks import build_mailers, HookSink, MailSink, running
+from tests.domain.notices.sinks import HookSink, MailSink, build_mailers, running
 
 
 @pytest.fixture

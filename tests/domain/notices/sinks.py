@@ -180,3 +180,8 @@ def running(server: socketserver.TCPServer) -> Iterator[Any]:
         server.shutdown()
         server.server_close()
         thread.join()
+
+
+def build_mailers(port: int) -> dict[str, dict]:
+    """Build the setting MAILERS for a mail server on loopback."""
+    return {"default": {"OPTIONS": {"host": "127.0.0.1", "port": port, "timeout": 10}}}

@@ -16,6 +16,7 @@ from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.kernel.errors import Refused
 from tests.domain.notices.helpers import message
+from tests.domain.notices.sinks import build_mailers
 from tests.support.factories import notices
 from tests.support.factories.orgs import SEED
 

@@ -43,7 +43,7 @@ class Offices:
     district_colleague: Account
 
     @classmethod
-    def of(cls, cast: Cast | None = None) -> "Offices":
+    def of(cls, cast: Cast | None = None) -> Offices:
         cast = cast or assemble()
         second_of_street = colleague(cast, "wu", Role.OFFICE, cast.street)
         second_of_district = colleague(cast, "qian", Role.DISTRICT_OFFICE, cast.district)

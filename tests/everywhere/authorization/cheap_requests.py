@@ -67,7 +67,7 @@ class Blank(BaseEngine):
     def __init__(self, params: dict[str, Any]) -> None:
         super().__init__({name: given for name, given in params.items() if name != "OPTIONS"})
 
-    def get_template(self, _name: str) -> "Blank":
+    def get_template(self, _name: str) -> Blank:
         """The one template."""
         return self
 

@@ -38,7 +38,7 @@ class FirstWrite:
     def __call__(self, execute, sql, *arguments):
         if not self.is_seen and not str(sql).startswith(READS):
             self.is_seen = True
-            self.savepoint = transaction.savepoint()
+            self.savepoint = transaction.savepoint_create()
         return execute(sql, *arguments)
 
 

@@ -3,9 +3,6 @@
 from collections import Counter
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass, field
-from typing import TypeVar
-
-Option = TypeVar("Option", bound=Hashable)
 
 
 @dataclass
@@ -14,13 +11,13 @@ class Rotation:
 
     uses: Counter[Hashable] = field(default_factory=Counter)
 
-    def choose_next(self, offered: Sequence[Option]) -> list[Option]:
+    def choose_next[Option: Hashable](self, offered: Sequence[Option]) -> list[Option]:
         """Choose the option that has been chosen least often, if any is offered."""
         chosen = sorted(offered, key=self.uses.__getitem__)[:1]
         self.uses.update(chosen)
         return chosen
 
-    def choose_new_and_next(self, offered: Sequence[Option]) -> list[Option]:
+    def choose_new_and_next[Option: Hashable](self, offered: Sequence[Option]) -> list[Option]:
         """Choose all options that are offered for the first time, and one of the others."""
         new = [option for option in offered if not self.uses[option]]
         chosen = self.choose_next([option for option in offered if self.uses[option]])

@@ -18,13 +18,13 @@ class Call:
     """What one call of an action did itself, apart from the actions that it called."""
 
     name: str
-    pending_notes: list["Note"] | None = None  # of the whole act, while this call's body runs
+    pending_notes: list[Note] | None = None  # of the whole act, while this call's body runs
     changed_models: set[str] = field(default_factory=set)
-    notes: list["Note"] = field(default_factory=list)
+    notes: list[Note] = field(default_factory=list)
     # The notes are kept as values, because a note of a rolled-back attempt would leave its identity to a new one.
-    inner_notes: dict[int, "Note"] = field(default_factory=dict)
+    inner_notes: dict[int, Note] = field(default_factory=dict)
 
-    def keep_own_notes(self, notes: list["Note"], caller: "Call | None") -> None:
+    def keep_own_notes(self, notes: list[Note], caller: Call | None) -> None:
         """Keep this action's own notes, out of all that were left while it ran."""
         self.notes = [note for note in notes if id(note) not in self.inner_notes]
         if caller:

@@ -107,7 +107,7 @@ def read_as_office(officer: Reader, secretary: Reader) -> None:
 def test_branches_offices_and_leaders_find_exactly_the_facts_that_their_rules_allow(district_after_the_move):
     users = ("secretary", "street_officer", "other_secretary", "leader")
     secretary, officer, new_secretary, leader = readers = [Reader(district_after_the_move, user) for user in users]
-    savepoint = transaction.savepoint()  # An atomic block would switch the cache off.
+    savepoint = transaction.savepoint_create()  # An atomic block would switch the cache off.
     record_in_new_branch(district_after_the_move.world)
 
     secretary.read_everything()

@@ -25,14 +25,14 @@ class Page:
     def text(self) -> str:
         return " ".join(self.element.text_content().split())
 
-    def select(self, path: str) -> list["Page"]:
+    def select(self, path: str) -> list[Page]:
         """Return the elements that an XPath selects."""
         return [Page(self.client, self.address, element) for element in self.element.xpath(path)]
 
-    def list_parts(self, css_class: str) -> list["Page"]:
+    def list_parts(self, css_class: str) -> list[Page]:
         return [Page(self.client, self.address, element) for element in self.element.find_class(css_class)]
 
-    def find(self, path: str, words: str = "") -> "Page":
+    def find(self, path: str, words: str = "") -> Page:
         """Return the first element that an XPath selects and that contains some words."""
         parts = [part for part in self.select(path) if words in part.text]
         assert parts, f"There is no {path} with “{words}” in {self}"
@@ -45,12 +45,12 @@ class Page:
     def offers(self, label: str) -> bool:
         return any(label in control.text for control in self.select(".//a | .//button"))
 
-    def follow(self, label: str = "") -> "Page":
+    def follow(self, label: str = "") -> Page:
         """Follow the first link that has a label."""
         link = self.find("descendant-or-self::a[@href]", label).element
         return open_page(self.client, urljoin(self.address, link.get("href")))
 
-    def press(self, label: str = "", /, **typed: Any) -> "Page":
+    def press(self, label: str = "", /, **typed: Any) -> Page:
         """Submit the form of a button with its defaults. Only inputs that the form has can be typed in."""
         button = self.find("descendant-or-self::button[not(@type='button' or @disabled)]", label).element
         (form,) = button.xpath("//form[@id=$id]" if button.get("form") else "ancestor::form", id=button.get("form", ""))

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from random import Random
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.utils import timezone
@@ -17,7 +17,6 @@ from taizhang.kernel.periods import Period
 from tests.journeys.simulation.model import ONE_DAY, Branch, Matter, Member
 from tests.journeys.simulation.users import User
 
-Row = TypeVar("Row")
 TOP = "410103"
 STREETS = ("S1", "S2")
 LASTING_BRANCH = "B1"
@@ -97,7 +96,7 @@ class District:
     def open_branches(self) -> list[Branch]:
         return [branch for branch in self.branches.values() if branch.find_street(self.today)]
 
-    def choose(self, rows: Iterable[Row]) -> Row:
+    def choose[Row](self, rows: Iterable[Row]) -> Row:
         """Choose a row by a lot of its own, so that the choice stays the same when other events are left out."""
         draw = self.random.getrandbits(60)
 

@@ -46,7 +46,7 @@ class OldServer:
         """Return where a path of the server lies on this machine."""
         return self.root / path.removeprefix("/")
 
-    def start(self, *command: str, **variables: str) -> "subprocess.Popen[str]":
+    def start(self, *command: str, **variables: str) -> subprocess.Popen[str]:
         enter = ["nsenter", f"--target={self.pid}", "--mount", "--net", f"--pid=/proc/{self.pid}/ns/pid_for_children"]
         if IS_ROOT:
             enter += [shutil.which("chroot", path="/usr/sbin:/usr/bin"), f"--userspec={ACCOUNT}:{ACCOUNT}", self.root]

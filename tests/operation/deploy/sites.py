@@ -48,7 +48,7 @@ class Proxy:
     phones_port: int
 
     @classmethod
-    def reserve(cls, folder: Path) -> "Proxy":
+    def reserve(cls, folder: Path) -> Proxy:
         return cls(folder, reserve_port(), reserve_port(), reserve_port())
 
     @property

@@ -41,15 +41,15 @@ class Meeting:
     def do(self, action: Any, **values: Any) -> Any:
         return action(election=self.election, **{"by": self.by, **values})
 
-    def nominate(self, *people: UUID) -> "Meeting":
+    def nominate(self, *people: UUID) -> Meeting:
         self.do(preparation.nominate, candidates={Contest.COMMITTEE: people or self.now.eligible[:4]})
         return self
 
-    def call_roll(self, *absent: UUID) -> "Meeting":
+    def call_roll(self, *absent: UUID) -> Meeting:
         self.do(voting.call_roll, absent=absent)
         return self
 
-    def count(self, votes: dict[UUID, int] | None = None, **papers: int) -> "Meeting":
+    def count(self, votes: dict[UUID, int] | None = None, **papers: int) -> Meeting:
         """Everybody present votes; by default for the first names on the paper."""
         now = self.now
         due = now.next_round
@@ -60,11 +60,11 @@ class Meeting:
         self.do(voting.count_papers, entry=CountEntry(**papers, votes=votes))  # type: ignore[arg-type]
         return self
 
-    def assign(self, secretary: UUID | None = None) -> "Meeting":
+    def assign(self, secretary: UUID | None = None) -> Meeting:
         self.do(voting.assign_posts, posts={secretary or next(iter(self.now.elected)): PostKind.SECRETARY})
         return self
 
-    def submit(self) -> "Meeting":
+    def submit(self) -> Meeting:
         self.do(confirmation.submit_election)
         return self
 

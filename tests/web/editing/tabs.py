@@ -21,7 +21,7 @@ class Tab:
         values = self.values.get(name, [])
         return values[0] if len(values) == 1 else values
 
-    def type(self, changes: dict[str, Any]) -> "Tab":
+    def type(self, changes: dict[str, Any]) -> Tab:
         for name, value in changes.items():
             self.values[name] = [str(each) for each in (value if isinstance(value, list) else [value])]
         return self
@@ -40,7 +40,7 @@ class Tab:
         """The text of each question."""
         return [" ".join(one.text_content().split()) for one in self.page.xpath("//*[@data-conflict]")]
 
-    def keep_theirs(self) -> "Tab":
+    def keep_theirs(self) -> Tab:
         return self.type({one.name: one.get("value") for one in self.page.xpath("//*[@data-conflict]//input")})
 
     def _load(self, response, address: str) -> None:

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.notices.models import Connector, Delivery
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.kernel.ids import uuid7
-from tests.domain.notices.sinks import build_mailers, HookSink, MailSink, RobotSink, running
+from tests.domain.notices.sinks import HookSink, MailSink, RobotSink, build_mailers, running
 from tests.support.factories import notices
 from tests.support.scenarios import people
 from tests.support.snapshots import once_built

@@ -12,7 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives.books.scope import BookScope
 from taizhang.domain.reports.typesetting.book import Block
 
-CHAPTERS: Registry[str, "ChapterSource"] = Registry("provide_chapters")
+CHAPTERS: Registry[str, ChapterSource] = Registry("provide_chapters")
 
 
 @dataclass(frozen=True, slots=True)

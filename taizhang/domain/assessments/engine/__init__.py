@@ -6,8 +6,6 @@ runs the same calculation on Spark.
 Other packages import `score` and `rollup`, which load numpy only when called, and the three modules.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from taizhang.kernel.periods import Period

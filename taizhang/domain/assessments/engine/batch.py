@@ -1,12 +1,10 @@
 """Calculate marks, grades, ranks and means of all organisations of a table of facts."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -20,7 +18,6 @@ from taizhang.kernel.scoring.scheme import COMMITTEES
 GradeArray = NDArray[np.int8]
 MarkArray = NDArray[np.unsignedinteger[Any]]
 OrderArray = NDArray[np.int32]
-T = TypeVar("T")
 NO_GRADE = 127  # The cap of an organisation whose score rests on too few duties to be graded.
 BLOCK_SIZE = 1 << 15  # The number of organisations calculated at once, so that their columns fit the processor's cache.
 
@@ -180,7 +177,7 @@ def grade_marks(scheme: Scheme, facts: FactTable, marks: RangeMarks, period: Per
     )
 
 
-def _run_parallel(do: Callable[[T], None], parts: Sequence[T], count: int) -> None:
+def _run_parallel[T](do: Callable[[T], None], parts: Sequence[T], count: int) -> None:
     """Call `do` for each of `parts`, in threads if `count` organisations are more than one block.
 
     For a single district, threads gain nothing.

@@ -14,8 +14,6 @@ points. If nothing is due in April, April is left out of the mean. Both paths mu
 masks (`DutyLayer`) in `facts/table.py`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache

@@ -4,14 +4,12 @@ Spark itself distributes the work: `mapInArrow` passes ranges of rows to the fun
 then joined and graded as usual.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 import numpy as np
 import pyarrow as pa
@@ -25,7 +23,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme
 from taizhang.kernel.system.interpreter import pin_imports
 
-Batches: TypeAlias = Iterable[pa.RecordBatch]
+type Batches = Iterable[pa.RecordBatch]
 SPARK_SCHEMA = "key binary, units long, complete boolean, cap byte"
 INSTALL_SPARK = N_(
     "Install it with: pip install 'taizhang[spark]'. Or leave out --engine spark; one machine is enough."

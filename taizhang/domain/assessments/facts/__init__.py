@@ -7,8 +7,6 @@ Other packages import the functions here, and `table.py`, `measures.py`, `export
 `decisions.py`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from datetime import date
 from typing import TYPE_CHECKING

@@ -75,9 +75,11 @@ def count_overturned(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     columns = ("reviewer_id", ExtractMonth("activity__held_on"), "activity_id")
     overturned = find_overturned(asked.year, asked.on).order_by()
     false = select_false_approvals(asked).distinct()
-    approvals = overturned.values_list(*columns).union(
-        false.exclude(activity__in=overturned.values("activity")), all=True
-    ).order_by()
+    approvals = (
+        overturned.values_list(*columns)
+        .union(false.exclude(activity__in=overturned.values("activity")), all=True)
+        .order_by()
+    )
     numbers = Counter((key, month) for key, month, _record in approvals)
     rows = [(key, month, number, number) for (key, month), number in numbers.items()]
     return {OVERTURNED: (counts.of(PeriodKind.MONTH, rows, known=False),)} if rows else {}

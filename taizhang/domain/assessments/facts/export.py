@@ -1,7 +1,5 @@
 """Export the facts of a year as a Parquet file."""
 
-from __future__ import annotations
-
 from datetime import date
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The description of a family of measures that an assessment scheme may read."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The catalogue of measures that a scheme may read, with their names and the pages that list their rows."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from datetime import date

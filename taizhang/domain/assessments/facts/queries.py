@@ -11,8 +11,6 @@ in `kernel/scoring/scheme.py`. A "mark" is a measure that people enter by hand. 
 for submissions.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
@@ -400,7 +398,11 @@ def _mark_rows(query: FactQuery) -> QuerySet[Any, tuple[Any, ...]]:
     rows = marks.values_list("measure", "period", "organization_id", "numerator", "denominator")
     if query.measures is None or query.measures & {FALSE_RECORDS, FALSE_RECORDS_MARK}:
         rows = rows.union(sum_false_records(query), all=True).order_by()
-    return rows.union(sum_visits(query), all=True).order_by() if query.measures is None or VISIT_MARK in query.measures else rows
+    return (
+        rows.union(sum_visits(query), all=True).order_by()
+        if query.measures is None or VISIT_MARK in query.measures
+        else rows
+    )
 
 
 def count_votes(query: FactQuery, counts: CountBuilder) -> FoundCounts:

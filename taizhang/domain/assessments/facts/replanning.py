@@ -1,7 +1,5 @@
 """Plan the duties that another rule pack would have created, and put them into a fact table."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

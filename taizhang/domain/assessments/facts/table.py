@@ -12,8 +12,6 @@ In Parquet, these become columns such as `duty:L01/met`, `duty:L01#2/met` for a 
 `queries.py` fills a table from the database, using `FactQuery` and `CountBuilder`.
 """
 
-from __future__ import annotations
-
 import io
 import json
 from collections.abc import Iterable, Iterator, Mapping, Set
@@ -21,7 +19,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from itertools import zip_longest
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
+from typing import TYPE_CHECKING, Any, cast
 from uuid import UUID
 
 import numpy as np
@@ -40,21 +38,20 @@ if TYPE_CHECKING:  # Spark's workers import this module without Django.
     from taizhang.domain.assessments.deadlines import Cutoff
     from taizhang.domain.orgs.models import PlacedQuerySet
 
-MonthMasks: TypeAlias = NDArray[np.uint16]  # Bit m - 1 stands for month m.
-IntArray: TypeAlias = NDArray[np.int64]
-BoolArray: TypeAlias = NDArray[np.bool_]
-RowSelection: TypeAlias = slice | NDArray[np.intp]
+type MonthMasks = NDArray[np.uint16]  # Bit m - 1 stands for month m.
+type IntArray = NDArray[np.int64]
+type BoolArray = NDArray[np.bool_]
+type RowSelection = slice | NDArray[np.intp]
 
 ORGANIZATION_COLUMNS = ("key", "code", "path", "category", "kind")
 ALL_INSTITUTIONS = "*"
 
-Rows = TypeVar("Rows", bound="PlacedQuerySet[Any]")
 METADATA_KEY = b"taizhang"  # The key of the schema's metadata that stores the year and the list of columns.
 ROWS_PER_GROUP = 1 << 17  # The size of a Parquet row group, which is what one Spark worker takes at once.
 LAYER_COLUMNS = ("due", "met", "on_time", "shown", "recorded")
 # The columns to read instead in older frozen facts, which recorded neither doubts nor days of recording.
 SUBSTITUTE_COLUMNS = {"shown": "met", "recorded": "on_time"}
-RowIndexes: TypeAlias = NDArray[np.intp]
+type RowIndexes = NDArray[np.intp]
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -100,7 +97,7 @@ class PeriodCounts:
         return PeriodCounts(self.kind, self.numerator[:, where], self.denominator[:, where], self.known[:, where])
 
 
-FoundCounts: TypeAlias = dict[str, tuple[PeriodCounts, ...]]  # Keyed by measure.
+type FoundCounts = dict[str, tuple[PeriodCounts, ...]]  # Keyed by measure.
 
 
 @dataclass(frozen=True, eq=False)
@@ -509,7 +506,7 @@ class FactQuery:
         """Check whether any requested measure has `word` as its prefix, the part before the first colon."""
         return self.measures is None or any(measure.partition(":")[0] == word for measure in self.measures)
 
-    def within(self, rows: Rows) -> Rows:
+    def within[Rows: PlacedQuerySet[Any]](self, rows: Rows) -> Rows:
         """Filter `rows` to the organisations of this query.
 
         An organisation that has moved keeps its earlier records.

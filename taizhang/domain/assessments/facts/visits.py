@@ -1,7 +1,5 @@
 """Calculate monthly and quarterly marks from the conclusions of inspection visits."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from typing import Any

@@ -34,7 +34,7 @@ class Behaviour:
     attendance: int | None = 90  # The recorded attendance in per cent, or None if the records have no numbers.
     overdue_findings: int = 0
     overturned_approvals: int = 0
-    below: tuple["Behaviour", ...] = ()
+    below: tuple[Behaviour, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, eq=False)

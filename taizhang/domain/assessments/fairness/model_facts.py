@@ -1,7 +1,5 @@
 """Derive the facts of a model organisation from its behaviour and from the duties that a rule pack gives it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time

@@ -5,8 +5,6 @@ circumstance, such as being visited or left unchecked. `ORDER_RULES` say which b
 `CHECK_RULES` say that being checked must not lower a score. Each broken rule gives one warning.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date

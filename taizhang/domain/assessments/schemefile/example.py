@@ -8,8 +8,6 @@ under the quotas. A `Cursor` (`core/rule_files/yaml_cursor.py`) is a position in
 raising, so that all differences are reported together.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path

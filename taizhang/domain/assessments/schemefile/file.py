@@ -10,8 +10,6 @@ The trees are read by `nodes.py` and `leaves.py`. After a problem, the readers r
 organisations, with a tree for each category, or members.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date

@@ -11,8 +11,6 @@ Points are converted to "units", millionths of a point. A measure that begins wi
 `Cursor` is a position in the YAML; problems are logged there, and reading continues with a placeholder.
 """
 
-from __future__ import annotations
-
 import difflib
 import re
 from collections.abc import Callable, Collection, Mapping

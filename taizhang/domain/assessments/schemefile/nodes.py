@@ -10,8 +10,6 @@ in each month, and averages those monthly marks. The classes that are built here
 `kernel/scoring/nodes.py`, and the leaves are read by `leaves.py`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 

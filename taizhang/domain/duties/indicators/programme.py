@@ -3,7 +3,6 @@
 from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
-from typing import TypeAlias
 
 from django.db.models import Q, Subquery
 from django.utils.translation import gettext_lazy as _
@@ -23,7 +22,7 @@ from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Membership
 
 # A function that builds the filter for the rows of the requirements with the given codes.
-MatchRequirements: TypeAlias = Callable[[Sequence[str]], Q]
+type MatchRequirements = Callable[[Sequence[str]], Q]
 THREE_MEETINGS = ("L01", "L02", "L03", "L04")
 THREE_MEETINGS_LABEL = _("Three meetings and one lecture")
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import partial
 from operator import add, attrgetter, sub
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from taizhang.core.cache import cached_as
 from taizhang.domain.access.roles import Permission
@@ -24,7 +24,6 @@ from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
 
 RATE = "duties.rate"
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)  # With `slots=True`, reading it from the cache would take several times as long.
@@ -42,11 +41,11 @@ class Progress:
     false_record: int = 0
     waiver_pending: int = 0
 
-    def __add__(self, other: "Progress") -> "Progress":
-        return Progress(*map(add, _get_counts(self), _get_counts(other)))
+    def __add__(self, other: Progress) -> Progress:
+        return Progress(*map(add, _get_counts(self), _get_counts(other), strict=True))
 
-    def __sub__(self, other: "Progress") -> "Progress":
-        return Progress(*map(sub, _get_counts(self), _get_counts(other)))
+    def __sub__(self, other: Progress) -> Progress:
+        return Progress(*map(sub, _get_counts(self), _get_counts(other), strict=True))
 
     @property
     def judged(self) -> int:
@@ -145,7 +144,7 @@ def build_progress_breakdown(path: str, sums_by_code: Mapping[str, Mapping[str, 
     return ProgressBreakdown(parts.cells, dict(parts.by_institution), dict(parts.by_child))
 
 
-def _cache(viewer: Viewer, place: Placement, name: str, count: Callable[[], T]) -> T:
+def _cache[T](viewer: Viewer, place: Placement, name: str, count: Callable[[], T]) -> T:
     """Return `count()`, cached by `name`, organisation and the viewer's scope.
 
     A cache hit spares the busiest pages from building the indicator catalogue.

@@ -1,7 +1,5 @@
 """Parsing of a rule pack's inspection checklists, of which each category of organisation has one."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The dataclasses that make up a parsed rule pack, and the codes that a pack file may use."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cache

@@ -1,7 +1,5 @@
 """Parsing of the requirements in a rule pack, and of their rules for points."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 

@@ -8,8 +8,6 @@ A `Cursor` (`core/rule_files/yaml_cursor.py`) is a position in the YAML. A reade
 placeholder, so that all problems are reported together. A `PackFile` is built only if there are none.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Mapping, Sequence

@@ -67,7 +67,7 @@ class Programme:
         """Return the mechanism or project of `section` that has `code`, or None."""
         return next((part for part in self.get_parts(section) if part.code == code), None)
 
-    def with_parts(self, section: str, parts: Sequence[ProgrammeEntry]) -> "Programme":
+    def with_parts(self, section: str, parts: Sequence[ProgrammeEntry]) -> Programme:
         """Return a copy of the programme whose mechanisms or projects, as `section` selects, are `parts`."""
         return replace(self, projects=tuple(parts)) if section == PROJECTS else replace(self, mechanisms=tuple(parts))
 

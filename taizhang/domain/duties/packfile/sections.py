@@ -1,7 +1,5 @@
 """Parsing of a rule pack's smaller sections, and of common values such as texts, codes and dates."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -33,8 +33,8 @@ from taizhang.kernel.filling.fitting import Kind
 
 PERSON = "person."  # The prefix of the code of each source for a `MemberFact`.
 SOME_UNNAMED = Missing(N_("Some gatherings of the branch have no list of names, so this cannot be counted."))
-_FACTS: list["MemberFact"] = []
-_BRANCH_FACTS: list["BranchFact"] = []
+_FACTS: list[MemberFact] = []
+_BRANCH_FACTS: list[BranchFact] = []
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)

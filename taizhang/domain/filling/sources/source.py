@@ -110,8 +110,8 @@ class Source:
     remark: Callable[[Row], str] | None = None  # Returns a note for the user about a row's value, or "".
     term: Term | None = None  # Set if the source is an indicator.
     # Returns the source limited to a period of its own, such as M05.
-    limit: Callable[[str], "Source | None"] | None = None
-    parts: tuple["Source", ...] = ()  # The sources that this one adds or subtracts.
+    limit: Callable[[str], Source | None] | None = None
+    parts: tuple[Source, ...] = ()  # The sources that this one adds or subtracts.
 
     @property
     def is_figure(self) -> bool:

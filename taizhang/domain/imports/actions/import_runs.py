@@ -350,7 +350,7 @@ def run_import(
     run = progress.run
     try:
         _write_import(progress=progress, where=where, fictional=fictional, reading=reading, tried=tried, by=by)
-    except (ImportCancelled, RollBackImport):
+    except ImportCancelled, RollBackImport:
         pass
     except Refused as refusal:
         progress.fail(refusal.sentence(gettext), by.at)

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from hashlib import file_digest
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from django.core.signing import Signer
 from django.utils.crypto import constant_time_compare
@@ -15,8 +15,6 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.kernel.tables.limits import check_size
-
-T = TypeVar("T")
 
 
 def keep(stored: Path, path: Path) -> None:
@@ -47,7 +45,7 @@ def find(path: Path) -> list[Sheet] | None:
     return parsed
 
 
-def load(stored: Path, name: str, parse: Callable[[Path], T]) -> T:
+def load[T](stored: Path, name: str, parse: Callable[[Path], T]) -> T:
     """Return `parse(stored)`, caching the result beside the stored upload under `name`."""
     cache = storage.name_cache(stored.name, name)
     parsed: T | None = _read(cache)
@@ -72,7 +70,7 @@ def _read(cache: Path) -> Any:
         return None
     try:
         return pickle.loads(content)  # noqa: S301
-    except (AttributeError, ImportError):  # A checkout can rename or move a class without changing its version.
+    except AttributeError, ImportError:  # A checkout can rename or move a class without changing its version.
         return None
 
 

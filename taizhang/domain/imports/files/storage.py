@@ -39,7 +39,7 @@ EMPTY_PICTURE = b"\xff\xd8\xff"
 
 
 @contextmanager
-def temporary_file(upload: "UploadedFile[bytes]") -> Iterator[Path]:
+def temporary_file(upload: UploadedFile[bytes]) -> Iterator[Path]:
     """Copy an upload to a temporary file and yield its path, refusing an upload that is too large."""
     if (upload.size or 0) > MOST_BYTES:
         raise too_large()
@@ -135,7 +135,7 @@ def remembered(run: ImportRun) -> dict[str, Any]:
     """Return the stored preview data of `run`, or {} if it has been deleted."""
     try:
         preview: dict[str, Any] = json.loads(_preview_path(run).read_text(encoding="utf-8"))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return {}
     return preview
 

@@ -76,7 +76,7 @@ class KnownOrganization:
     founded_on: date | None = None
     ends_on: date | None = None  # Its last day, if it has been or will be closed or merged.
     has_ended: bool = False
-    above: "KnownOrganization | None" = None
+    above: KnownOrganization | None = None
 
     @property
     def label(self) -> str:
@@ -87,11 +87,11 @@ class KnownOrganization:
         """Return whether `day` lies between the organisation's founding and its end."""
         return (self.founded_on or date.min) <= day <= (self.ends_on or date.max)
 
-    def is_within(self, other: "KnownOrganization") -> bool:
+    def is_within(self, other: KnownOrganization) -> bool:
         """Return whether this organisation is `other` or a descendant of `other`."""
         return self is other or self.is_descendant_of(other)
 
-    def all_above(self) -> "Iterator[KnownOrganization]":
+    def all_above(self) -> Iterator[KnownOrganization]:
         """Yield the known ancestors, nearest first. Each is yielded once, even if the parents form a cycle."""
         organization = self.above
         passed = set[int]()
@@ -100,7 +100,7 @@ class KnownOrganization:
             passed.add(id(organization))
             organization = organization.above
 
-    def is_descendant_of(self, other: "KnownOrganization") -> bool:
+    def is_descendant_of(self, other: KnownOrganization) -> bool:
         """Return whether `other` is one of this organisation's known ancestors."""
         return any(organization is other for organization in self.all_above())
 

@@ -83,7 +83,7 @@ class CreationResult:
     changed: list[ListedOrganization] = field(default_factory=list)
     unchanged: list[ListedOrganization] = field(default_factory=list)
 
-    def add(self, more: "CreationResult") -> None:
+    def add(self, more: CreationResult) -> None:
         """Append the created and changed organisations of `more` to this result."""
         self.added = self.added + more.added
         self.changed = self.changed + more.changed
@@ -285,7 +285,7 @@ class _OrganizationCreator:
 
 
 def _build_entry(
-    listed: ListedOrganization, state: OrganizationBuilder, codes: "_Codes", directory: Directory
+    listed: ListedOrganization, state: OrganizationBuilder, codes: _Codes, directory: Directory
 ) -> OrganizationEntry:
     """Build the `OrganizationEntry` of a new organisation from its row, generating a code if the row has none."""
     values = listed.row.values

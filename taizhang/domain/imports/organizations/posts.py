@@ -229,7 +229,7 @@ def appoint_nominees(nominees: Sequence[Nominee], where: ImportScope, by: Actor)
 
 
 def _match_members(
-    nominees: Sequence[Nominee], people: "_People", result: AppointmentResult
+    nominees: Sequence[Nominee], people: _People, result: AppointmentResult
 ) -> list[tuple[Nominee, dict[str, Any]]]:
     """Pair each nominee with the stored member of that name, omitting those who match no member or several."""
     matched = []

@@ -60,7 +60,7 @@ class RosterRow:
     unused: tuple[str, ...] = ()  # The items whose values are not used, for example because an answer overruled them.
     waits_for: str = ""  # The key of the open question about this row, if any.
     known: KnownPerson | None = None  # The stored person that the row was matched with.
-    other_than: "Sequence[KnownPerson | RosterRow]" = ()  # Namesakes who, by the user's answer, are different people.
+    other_than: Sequence[KnownPerson | RosterRow] = ()  # Namesakes who, by the user's answer, are different people.
     entered_as: UUID | None = None  # The id of the person that this row created.
 
     @property
@@ -196,7 +196,7 @@ def list_unstored_items(row: RosterRow) -> list[str]:
     return keys
 
 
-def find_repeated_identities(rows: "Iterable[RosterRow]") -> "Iterator[tuple[RosterRow, Refused]]":
+def find_repeated_identities(rows: Iterable[RosterRow]) -> Iterator[tuple[RosterRow, Refused]]:
     """Yield each row whose identity number also appears in another row, together with its refusal."""
     by_number: defaultdict[str, list[RosterRow]] = defaultdict(list)
     for row in rows:

@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from enum import StrEnum, auto
 from fnmatch import fnmatchcase
 from functools import cached_property, lru_cache
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.indicators.reading.grammar import (
@@ -81,7 +81,7 @@ class NamePart(NamedTuple):
 
 
 # All parts of a name must occur, in any order: 发展 and 党员 in 今年发展了多少党员.
-IndicatorName: TypeAlias = tuple[NamePart, ...]
+type IndicatorName = tuple[NamePart, ...]
 
 
 @dataclass(frozen=True, eq=False)

@@ -3,7 +3,7 @@
 from datetime import date
 from functools import reduce
 from operator import or_
-from typing import Any, Self, TypeAlias
+from typing import Any, Self
 from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
@@ -45,7 +45,7 @@ ON_VISITS = tuple(kind.value for kind in RoundKind)
 _SUBMISSION_STATE = "rectification__submission__state"
 _NOT_SENT = Q(rectification__submission__isnull=True) | Q(**{_SUBMISSION_STATE: State.WITHDRAWN})
 _NOT_WITHDRAWN = Q(withdrawn_at__isnull=True)
-PlacedFinding: TypeAlias = "WithAnnotations[Finding, FindingColumns]"
+type PlacedFinding = WithAnnotations[Finding, FindingColumns]
 _STATES: dict[FindingState, Q] = {
     FindingState.TOLD: _NOT_WITHDRAWN & _NOT_SENT & Q(rectification__planned_at__isnull=True),
     FindingState.UNDER_WAY: _NOT_WITHDRAWN & _NOT_SENT & Q(rectification__planned_at__isnull=False),

@@ -1,7 +1,7 @@
 """Models of supervision groups, and of the versioned assignment of organisations to them."""
 
 from datetime import date
-from typing import Self, TypeAlias
+from typing import Self
 
 from django.db import models
 from django.db.models import Q, Value
@@ -17,7 +17,7 @@ from taizhang.domain.orgs.models.placement import (
     on_day,
 )
 
-PlacedCharge: TypeAlias = "WithAnnotations[Charge, PlaceColumns]"
+type PlacedCharge = WithAnnotations[Charge, PlaceColumns]
 
 
 class SupervisionGroup(DatedModel):
@@ -46,11 +46,11 @@ class CoverageQuerySet(models.QuerySet["Coverage"]):
         """Filter the published versions, whether past, current or future."""
         return self.filter(published_at__isnull=False)
 
-    def draft(self) -> "Coverage | None":
+    def draft(self) -> Coverage | None:
         """Return the draft version of the supervision assignments, or None if there is none."""
         return self.filter(published_at__isnull=True, dropped_at__isnull=True).first()
 
-    def in_force(self, day: date) -> "Coverage | None":
+    def in_force(self, day: date) -> Coverage | None:
         """Return the version in force on a day: the latest that was published and has begun."""
         return self.published().filter(starts_on__lte=day).order_by("-starts_on").first()
 

@@ -1,7 +1,7 @@
 """Models of inspection plans, rounds, visits and inspectors, and of the results of a visit."""
 
 from datetime import date
-from typing import Self, TypeVar
+from typing import Self
 
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
@@ -26,10 +26,8 @@ from taizhang.kernel.periods import Period, Span
 # The relations that `VisitQuerySet.known` loads.
 VISIT_RELATIONS = ("plan", "plan__organization", "organization", "round", "conclusion")
 
-M = TypeVar("M", bound=models.Model)
 
-
-class PlanQuerySet(PlacedQuerySet[M]):
+class PlanQuerySet[M: models.Model](PlacedQuerySet[M]):
     """Queries for inspection plans. In the tree, a plan is located at its office."""
 
 

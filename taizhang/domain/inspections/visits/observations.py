@@ -1,7 +1,5 @@
 """Read what inspectors observed on a visit, and calculate its score."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta

@@ -44,7 +44,7 @@ class Receipt:
     @classmethod
     def refused(
         cls, reason: object, *, away: bool = False, final: bool = False, pause: timedelta | None = None
-    ) -> "Receipt":
+    ) -> Receipt:
         """Build a failure receipt, masking any e-mail addresses in `reason`."""
         return cls(False, _ADDRESS.sub("…@…", " ".join(str(reason).split()))[:LONGEST], away, final, pause)
 

@@ -33,7 +33,7 @@ class Channels:
         self._open: dict[UUID, Connects] = {}
         self._closing = ExitStack()
 
-    def __enter__(self) -> "Channels":
+    def __enter__(self) -> Channels:
         return self
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:

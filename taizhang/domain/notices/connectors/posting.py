@@ -2,7 +2,6 @@
 
 import json
 import socket
-import ssl
 import time
 from contextlib import suppress
 from dataclasses import dataclass
@@ -13,11 +12,11 @@ from threading import Timer
 from django.conf import settings
 from django.utils.http import parse_http_date_safe
 
-from taizhang.kernel.system.tls import build_client_context
 from taizhang.domain.notices.connectors.door import Receipt
 from taizhang.domain.notices.connectors.targets import Target, target
 from taizhang.domain.notices.connectors.wording import TOO_OFTEN, decode_reply, reply_matches
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.system.tls import build_client_context
 
 TIMEOUT = 10  # seconds for each step
 DEADLINE = 30  # Seconds for the whole request, because a response may trickle in slowly.
@@ -64,7 +63,7 @@ class HttpReply:
     def _fields(self) -> dict[str, object]:
         try:
             data = json.loads(decode_reply(self.body))
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             return {}
         return data if isinstance(data, dict) else {}
 

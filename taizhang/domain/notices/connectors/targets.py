@@ -100,7 +100,7 @@ def _resolved(host: str, port: int) -> list[Address]:
     """Return all IP addresses of `host`, or an empty list if it cannot be resolved."""
     try:
         found = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return []
     return list(dict.fromkeys(_plain(ip_address(str(each[4][0]).partition("%")[0])) for each in found))
 

@@ -208,7 +208,7 @@ def change_memberships(memberships: Sequence[Membership], on: date, **columns: A
     return [*Membership.objects.filter(pk__in=same_day_ids), *fresh]
 
 
-def end_dated_rows(posts: "QuerySet[Post] | QuerySet[Group] | QuerySet[Office]", on: date) -> int:
+def end_dated_rows(posts: QuerySet[Post] | QuerySet[Group] | QuerySet[Office], on: date) -> int:
     """End posts, groups or offices on the day before `on`, and return how many rows were affected.
 
     Rows that start on `on` or later are deleted.

@@ -253,7 +253,7 @@ class OrganizationBuilder:
     locks: list[PeriodLock]
 
     @classmethod
-    def beginning(cls, parents: Iterable[str], by: Actor) -> "OrganizationBuilder":
+    def beginning(cls, parents: Iterable[str], by: Actor) -> OrganizationBuilder:
         """Return a builder for new organisations below the parents whose codes are in `parents`."""
         return cls(by, _histories(parents), _next_number(), first_day(), list_locks())
 

@@ -200,7 +200,7 @@ def register_people(*, entries: Sequence[PersonEntry], by: Actor, allow_fictiona
     return people.rows
 
 
-def _audit_subjects(people: "_Registered") -> list[UUID]:
+def _audit_subjects(people: _Registered) -> list[UUID]:
     """List the IDs that a bulk registration's audit entry is about: the people and the organisations they joined."""
     keys = dict.fromkeys([*(person.pk for person in people.made), *(row.person_id for row in people.joined)])
     return [*keys, *dict.fromkeys(row.organization_id for row in people.joined)]

@@ -8,7 +8,6 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import TypeAlias
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
@@ -34,7 +33,7 @@ from taizhang.kernel.ids import uuid7
 MOST_COMMITTEE = 7  # A branch committee has three to five members, and at most seven.
 OFFICE_SUFFIX = "党建办"
 
-PostsByOrganization: TypeAlias = dict[UUID, list[Post]]
+type PostsByOrganization = dict[UUID, list[Post]]
 
 
 @dataclass(frozen=True, slots=True)

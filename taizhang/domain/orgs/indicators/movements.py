@@ -63,7 +63,7 @@ class CountedStay(NamedTuple):
     arrival: str  # The kind of arrival, if no earlier stay leads to this one.
     ending: str  # Empty unless the member or organisation left the register afterwards.
 
-    def leads_to(self, later: "CountedStay") -> bool:
+    def leads_to(self, later: CountedStay) -> bool:
         """Check whether the stay `later` continues this one, so that no departure or arrival lies between them.
 
         It does if it starts on the next day and the member had not left, or if both stays come from the same row. The
@@ -71,7 +71,7 @@ class CountedStay(NamedTuple):
         """
         return self.row_id == later.row_id or (not self.ending and self.last + ONE_DAY == later.first)
 
-    def build_change(self, label: str, movement: str, day: date) -> "MovementChange":
+    def build_change(self, label: str, movement: str, day: date) -> MovementChange:
         """Build the `MovementChange` for this row's arrival in, or departure from, the organisation `label`."""
         return MovementChange(label, movement, self.row_id, day, self.path)
 

@@ -1,7 +1,5 @@
 """Read the tables of the annual return, and check numbers against them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum

@@ -1,7 +1,7 @@
 """Store people, their memberships, exemptions and posts."""
 
 from datetime import date, timedelta
-from typing import Any, Self, TypeAlias
+from typing import Any, Self
 
 from django.contrib.postgres.indexes import GinIndex, OpClass
 from django.core.serializers.json import DjangoJSONEncoder
@@ -29,8 +29,8 @@ from taizhang.domain.orgs.spelling import plain_words
 from taizhang.kernel.errors import N_
 from taizhang.kernel.tables.values import KnownDay
 
-PlacedMembership: TypeAlias = "WithAnnotations[Membership, PlaceColumns]"
-PlacedPost: TypeAlias = "WithAnnotations[Post, PlaceColumns]"
+type PlacedMembership = WithAnnotations[Membership, PlaceColumns]
+type PlacedPost = WithAnnotations[Post, PlaceColumns]
 
 
 class PersonQuerySet(models.QuerySet["Person"]):

@@ -1,7 +1,7 @@
 """The models for organisations, their dated placements in the tree, their offices and groups."""
 
 from datetime import date
-from typing import Any, Self, TypedDict, TypeVar
+from typing import Any, Self, TypedDict
 
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateRangeField, RangeOperators
@@ -27,8 +27,6 @@ PLACE_COLUMNS = {
     "org_category": "org_place__category",
 }
 
-M = TypeVar("M", bound=models.Model)
-
 
 def on_day(day: date | Combinable, prefix: str = "") -> Q:
     """Build a filter for dated rows that are valid on `day`, a date or an expression.
@@ -39,7 +37,7 @@ def on_day(day: date | Combinable, prefix: str = "") -> Q:
     return has_started & (Q(**{f"{prefix}ends_on__isnull": True}) | Q(**{f"{prefix}ends_on__gte": day}))
 
 
-class DatedQuerySet(models.QuerySet[M]):
+class DatedQuerySet[M: models.Model](models.QuerySet[M]):
     """A queryset of rows that are valid from `starts_on` to `ends_on`."""
 
     def on(self, day: date) -> Self:
@@ -202,7 +200,7 @@ class PlaceColumns(TypedDict):
     org_category: str
 
 
-class PlacedQuerySet(models.QuerySet[M]):
+class PlacedQuerySet[M: models.Model](models.QuerySet[M]):
     """A queryset that can annotate each row with its organisation's name and position in the tree on a given day.
 
     Subclasses set `organization_field` to the relation that leads to the organisation. If the rows are events,

@@ -37,14 +37,14 @@ class PlacedName:
         """The cities among the name's administrative divisions, not counting the last division."""
         return {place[-SHORTEST_NAME:] for place in self.places[:-1] if place.endswith("市")}
 
-    def names(self, district: "PlacedName") -> bool:
+    def names(self, district: PlacedName) -> bool:
         """Check whether one of the administrative divisions in the name is `district`.
 
         It may be written in full, or as only the word for its level.
         """
         return any(place.endswith(own) or own.endswith(place) for own in district.places[-1:] for place in self.places)
 
-    def lies_outside(self, district: "PlacedName", local_names: Collection[str]) -> bool:
+    def lies_outside(self, district: PlacedName, local_names: Collection[str]) -> bool:
         """Check whether the name's divisions place the organisation outside `district`.
 
         A county or zone that occurs in one of `local_names` counts as part of the district.

@@ -1,7 +1,5 @@
 """The `FileKind` type, which describes a file format that is accepted as evidence."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """Detect the format of a file by its content."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Literal
 

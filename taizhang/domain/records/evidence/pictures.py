@@ -52,7 +52,7 @@ def has_metadata(path: Path) -> bool:
                 if image.format == "PNG":
                     image.load()  # The tags of a PNG may follow its pixels.
                 return bool(image.info.keys() - PLAIN_INFO)
-    except (Image.DecompressionBombError, OSError, SyntaxError, ValueError):
+    except Image.DecompressionBombError, OSError, SyntaxError, ValueError:
         return False
 
 
@@ -119,6 +119,6 @@ def _convert_to_srgb(image: Image.Image) -> Image.Image:
         if image.mode != "CMYK" and ImageCms.getProfileDescription(source_profile).startswith("sRGB"):
             return image  # Browsers attach this profile to the photos that they have made smaller.
         shown = ImageCms.profileToProfile(image, source_profile, ImageCms.createProfile("sRGB"), outputMode=target)
-    except (ImageCms.PyCMSError, OSError):  # The profile is broken, so the pixels stay as they are.
+    except ImageCms.PyCMSError, OSError:  # The profile is broken, so the pixels stay as they are.
         return image
     return shown or image

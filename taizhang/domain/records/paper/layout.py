@@ -239,7 +239,7 @@ class SheetIdentity:
     printed: tuple[str, ...] = ()
 
     @classmethod
-    def of(cls, blank: BlankSheet) -> "SheetIdentity":
+    def of(cls, blank: BlankSheet) -> SheetIdentity:
         """Build the identity of the blank record form `blank`."""
         return cls(
             organization=blank.place.organization.code,
@@ -252,7 +252,7 @@ class SheetIdentity:
         )
 
     @classmethod
-    def read(cls, text: str) -> "SheetIdentity":
+    def read(cls, text: str) -> SheetIdentity:
         """Parse the identity from the text of a form's hidden cell. Refuse if it is damaged or of another version."""
         prefix, _space, rest = text.partition(" ")
         try:
@@ -270,7 +270,7 @@ class SheetIdentity:
             ) from broken
 
     @classmethod
-    def _from(cls, data: Mapping[str, Any]) -> "SheetIdentity":
+    def _from(cls, data: Mapping[str, Any]) -> SheetIdentity:
         given = {str(key)[:80]: str(text)[:300] for key, text in data["given"].items()}
         codes = tuple(str(code)[:8] for code in data["institutions"])[:40]
         return cls(

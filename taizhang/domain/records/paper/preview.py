@@ -121,7 +121,7 @@ class RegisterData:
     submitted: SubmittedRolls
 
     @classmethod
-    def load(cls, sheets: Sequence[FilledSheet], where: ImportScope, on: date) -> "RegisterData":
+    def load(cls, sheets: Sequence[FilledSheet], where: ImportScope, on: date) -> RegisterData:
         """Load the data for checking `sheets`, in a fixed number of queries plus one for each revised record."""
         keys = [sheet.identity.key for sheet in sheets]
         codes = {sheet.identity.organization for sheet in sheets}

@@ -115,7 +115,7 @@ class FilledSheet:
         }
 
     @classmethod
-    def deserialize(cls, held: Mapping[str, Any]) -> "FilledSheet":
+    def deserialize(cls, held: Mapping[str, Any]) -> FilledSheet:
         """Rebuild a filled form from the data that `serialize` returned."""
         identity = SheetIdentity.read(held["identity"])
         return cls(held["file"], held["sheet"], identity, held["boxes"], held["places"], held["names"])

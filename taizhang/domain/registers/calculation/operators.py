@@ -5,7 +5,7 @@ Each operand appears only once in the SQL, so that a query grows no faster than 
 
 from collections.abc import Mapping, Sequence
 from decimal import ROUND_HALF_UP, Decimal
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.db.models import BooleanField, DateField, DecimalField, ExpressionWrapper, Field, Func, Q, TextField, Value
 
@@ -13,8 +13,8 @@ from taizhang.kernel.rules.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT
 from taizhang.kernel.rules.terms import LARGEST_RESULT, MOST_DAYS, Term
 
 SUMMED_PLACES = 10  # The decimal places to which a sum is rounded, so that three thirds make one.
-Built: TypeAlias = Any  # A database expression. Django has no common type for all of them.
-COLUMNS: Mapping[type, "Field[Any, Any]"] = {
+type Built = Any  # A database expression. Django has no common type for all of them.
+COLUMNS: Mapping[type, Field[Any, Any]] = {
     NUMBER: DecimalField(max_digits=60, decimal_places=18),
     TEXT: TextField(),
     FLAG: BooleanField(),
@@ -44,7 +44,7 @@ class SqlTemplate(Func):
     Values are always passed as parameters, never put into the string.
     """
 
-    def __init__(self, sql: str, *operands: Built, output_field: "Field[Any, Any]") -> None:
+    def __init__(self, sql: str, *operands: Built, output_field: Field[Any, Any]) -> None:
         super().__init__(*operands, output_field=output_field)
         self.sql = sql
 

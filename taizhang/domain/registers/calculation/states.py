@@ -11,8 +11,6 @@ another register. An imported cell may be a misfit (text that is not a value) or
 result unknown. In `a * b`, all three make it unknown.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -20,7 +18,7 @@ from datetime import date, datetime, time
 from decimal import ROUND_HALF_UP, Decimal
 from functools import cache
 from operator import attrgetter
-from typing import Any, TypeAlias
+from typing import Any
 from uuid import UUID
 
 from django.db.models import OuterRef, QuerySet, Subquery
@@ -62,7 +60,7 @@ from taizhang.kernel.rules.terms import TOO_LARGE, FormulaScope, Value
 from taizhang.kernel.tables.moments import count_hours, read_duration
 from taizhang.kernel.workdays import Calendar
 
-Number: TypeAlias = Decimal | None
+Number = Decimal | None
 BATCH = 2000
 CENT = Decimal("0.01")
 ZERO = Decimal(0)

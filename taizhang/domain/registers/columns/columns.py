@@ -1,7 +1,5 @@
 """Model the columns of an office's spreadsheet, and test how well a field type fits their cells."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The kinds of data that a column of an office's spreadsheet can hold."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

@@ -168,7 +168,7 @@ class Decisions:
                 changes.append(change)
         return changes
 
-    def move(self, step: str, moment: Moment) -> "Decisions":
+    def move(self, step: str, moment: Moment) -> Decisions:
         """Return a copy of these decisions in which `step` counts as recorded at the later `moment`."""
         moved = (replace(row, moment=moment) if row.step.code == step else row for row in self.decisions)
         return replace(self, decisions=sorted(moved, key=attrgetter("moment")))

@@ -1,7 +1,5 @@
 """The types of the fields of a register."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

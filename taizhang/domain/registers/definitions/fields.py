@@ -1,7 +1,5 @@
 """The definition of a register's field, and groupings of the field types."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Mapping
 from dataclasses import dataclass, field

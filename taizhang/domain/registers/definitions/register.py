@@ -8,8 +8,6 @@ A typed field is one that people fill in. An import may keep an unreadable cell 
 `strict`. The definitions are immutable, so what is derived from them is cached.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date

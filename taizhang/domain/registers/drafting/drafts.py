@@ -14,8 +14,6 @@ A `SheetColumn` is a column as it was read, and a `DraftColumn` adds the decisio
 so `any(period)` tells whether it names anything.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

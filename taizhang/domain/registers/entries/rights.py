@@ -16,8 +16,6 @@ Without a restriction or parties, these checks allow everybody. The caller must 
 the register.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date

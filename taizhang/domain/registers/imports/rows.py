@@ -1,7 +1,5 @@
 """The data classes that the stages of a register import pass on: rows, column rules, faults and questions."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from functools import partial
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from django.db.models import F, Q
 from django.db.models.lookups import IsNull
@@ -46,7 +46,6 @@ from taizhang.domain.registers.models import Correction, Entry, EntryMove, LogRo
 from taizhang.domain.registers.values.units import is_averaged, is_summable, strip_unit
 from taizhang.kernel.rules.formulas import TEXT
 
-AnyEntries = TypeVar("AnyEntries", bound=EntryQueries)
 PREFIX = "register."
 FLOW_SUFFIX = ".period"
 NOUN = "entry"
@@ -83,7 +82,7 @@ CHANGES = {
 }
 
 
-class SubjectBuilder(Generic[AnyEntries]):
+class SubjectBuilder[AnyEntries: EntryQueries]:
     """The base class for building a `Subject` (a group of indicators and dimensions) from a register.
 
     For each numeric indicator, it adds a dimension that selects the entries whose value the indicator cannot use.

@@ -2,7 +2,7 @@
 
 from datetime import date
 from enum import StrEnum
-from typing import Self, TypeAlias, TypeVar
+from typing import Self
 
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import ArrayField, DateTimeRangeField, RangeOperators
@@ -23,8 +23,7 @@ from taizhang.domain.registers.models.meetings import StepMeeting
 from taizhang.domain.registers.models.moves import has_later_moves, select_keeper
 from taizhang.domain.registers.models.versions import Register, Rollover, RolloverOutcome
 
-M = TypeVar("M", bound=models.Model)
-PlacedEntry: TypeAlias = "WithAnnotations[Entry, EntryColumns]"
+type PlacedEntry = WithAnnotations[Entry, EntryColumns]
 
 
 class EntryColumns(PlaceColumns):
@@ -177,7 +176,7 @@ class Correction(BaseModel):
         return f"{self.entry_id} {self.at}"
 
 
-class DatedRowQuerySet(models.QuerySet[M]):
+class DatedRowQuerySet[M: models.Model](models.QuerySet[M]):
     """Queries common to the steps and the log rows of register entries."""
 
     def active(self, on: date | None = None) -> Self:

@@ -12,8 +12,6 @@ A cell's value and its displayed text can differ, so both are kept. For example,
 1975) holds the number 1975.1.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace

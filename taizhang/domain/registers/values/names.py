@@ -52,7 +52,7 @@ class NameLookup:
     finders: dict[tuple[str, ...], Finder] = field(default_factory=dict)
 
     @classmethod
-    def load(cls, on: date, people: Iterable[str] = ()) -> "NameLookup":
+    def load(cls, on: date, people: Iterable[str] = ()) -> NameLookup:
         """Create a lookup preloaded with everybody whose id or name is in `people`, using at most two queries."""
         names = cls(on)
         names.load_people(set(people))

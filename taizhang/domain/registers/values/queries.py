@@ -113,7 +113,7 @@ class _Referred:
         self.codes = set[str]()
         self.entries = set[str]()
 
-    def add(self, fields: Iterable[FieldDefinition], rows: Rows) -> "_Referred":
+    def add(self, fields: Iterable[FieldDefinition], rows: Rows) -> _Referred:
         kinds = {
             **dict.fromkeys(PEOPLE, self.people),
             FieldType.ORGANIZATION: self.codes,

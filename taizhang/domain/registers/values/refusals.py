@@ -1,15 +1,12 @@
 """Exceptions that refuse several items at once, each for its own reason."""
 
 from collections.abc import Hashable, Mapping
-from typing import Generic, TypeVar
 from uuid import UUID
 
 from taizhang.kernel.errors import Refused
 
-K = TypeVar("K", bound=Hashable)
 
-
-class SeveralRefused(Refused, Generic[K]):
+class SeveralRefused[K: Hashable](Refused):
     """A refusal of several items, with the reason for each in `faults`. Its own message is the first reason."""
 
     def __init__(self, faults: Mapping[K, Refused]) -> None:

@@ -278,7 +278,7 @@ def _read_one(field: FieldDefinition, given: Any, place: InputContext) -> Any:
         # A browser or a workbook may supply a `time` object.
         text = f"{given:%H:%M}" if isinstance(given, time) else cell_text(given)
         return _read_typed(field, strip_hidden_characters(text).strip(), place)
-    except (ValueError, ArithmeticError):
+    except ValueError, ArithmeticError:
         raise refuse_invalid_value(field, cell_text(given)) from None
 
 

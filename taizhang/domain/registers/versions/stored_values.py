@@ -59,7 +59,7 @@ class Succession:
     staying: Sequence[UUID] = ()
 
     @classmethod
-    def of_all(cls, definition: RegisterDefinition, on: date) -> "Succession":
+    def of_all(cls, definition: RegisterDefinition, on: date) -> Succession:
         """Return a succession that migrates the entries of every published version of the register to `definition`."""
         return cls(definition, list(Register.objects.filter(code=definition.code).order_by("version")), on)
 

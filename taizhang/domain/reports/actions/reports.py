@@ -10,8 +10,6 @@ freezes the content. "Points" are generated paragraphs (`points/drafting.py`), a
 person who is to check, sign or issue it (`handovers.py`).
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 from uuid import UUID

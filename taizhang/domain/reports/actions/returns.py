@@ -1,7 +1,5 @@
 """Save an annual return."""
 
-from __future__ import annotations
-
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.late_changes import build_locked_refusal

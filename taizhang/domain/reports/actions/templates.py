@@ -1,7 +1,5 @@
 """Upload, publish and withdraw an office's wording for a kind of document."""
 
-from __future__ import annotations
-
 from typing import Any
 from uuid import UUID
 

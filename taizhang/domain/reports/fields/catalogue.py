@@ -1,7 +1,5 @@
 """The catalogue of placeholders that a document may use, and the reader that calculates those it does use."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cache

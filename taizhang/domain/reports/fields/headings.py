@@ -1,7 +1,5 @@
 """Read the fields that head every document: its period, its office and its issuer."""
 
-from __future__ import annotations
-
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, DocumentSubject, FieldValues, Scope
 from taizhang.domain.reports.letterheads import find_letterhead
 from taizhang.domain.reports.typesetting.document import format_day

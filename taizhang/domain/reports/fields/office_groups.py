@@ -1,7 +1,5 @@
 """The groups of placeholders that office reports can use, with their names in both languages."""
 
-from __future__ import annotations
-
 from taizhang.domain.reports.fields.offices import (
     assessment_summary,
     best_results,

@@ -12,8 +12,6 @@ The "bands" of an assessment scheme are its grades, the best first. Documents ar
 are not translated.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The groups of placeholders that printouts can use, with their names in both languages."""
 
-from __future__ import annotations
-
 from taizhang.domain.reports.fields.printouts import (
     build_gathering_group,
     read_absences,

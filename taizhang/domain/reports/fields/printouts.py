@@ -9,8 +9,6 @@ A "gathering" is an `Activity` with its related rows (`gatherings.py`), and its 
 one printed list of names. "Points" are the scores of organisations and members, and not a report's paragraphs.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date

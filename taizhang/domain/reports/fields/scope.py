@@ -1,13 +1,11 @@
 """The `Scope` of a document (organisation, period and day), and the types of its placeholders and values."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
-from typing import Any, NamedTuple, TypeAlias, TypeVar
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.utils.functional import cached_property
@@ -30,7 +28,6 @@ from taizhang.kernel.periods import Period, Span
 DOCUMENT_LANGUAGE = "zh-hans"  # The language of official documents, whatever the user's language is.
 NO_VALUE = ("暂无数据", "不适用")  # The texts that are printed for a number without a value.
 NUMBER_PATTERN = re.compile("|".join((r"[+-]?[\d,.]+(%|/\d+)?", *NO_VALUE)))
-T = TypeVar("T")
 
 
 class DocumentSubject(StrEnum):
@@ -101,7 +98,7 @@ class Scope:
         """
         return ListingCalculation(replace(self.viewer, account=None), self.place, by_place=True)
 
-    def build_once(self, build: Callable[[Scope], T]) -> T:
+    def build_once[T](self, build: Callable[[Scope], T]) -> T:
         """Return `build(self)`, cached on this scope, so that drafting and composing a document share loaded data."""
         if build not in self._built:
             self._built[build] = build(self)
@@ -145,8 +142,8 @@ class Portion(NamedTuple):
     area: Area | None = None
 
 
-FieldValue: TypeAlias = str | CountedNumber | Chart
-FieldValues: TypeAlias = Mapping[str, FieldValue]
+FieldValue = str | CountedNumber | Chart
+type FieldValues = Mapping[str, FieldValue]
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from hashlib import sha256
 from math import ceil
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 from urllib.parse import parse_qs, urlencode
 
 from django.utils.translation import override
@@ -52,7 +52,7 @@ LINE_WIDTH = 72
 LABEL_WIDTH = 14  # The least width that is left for the names of the rows.
 NARROWEST = 8  # The least width of a column of numbers.
 PADDING = 2
-Cells: TypeAlias = list[tuple[Run, ...]]
+type Cells = list[tuple[Run, ...]]
 
 
 class TableCell(NamedTuple):

@@ -10,8 +10,6 @@ numbers. Reading relies on the hidden row of column codes, not on the headings. 
 office's code, the year and the digest of the numbers. A blank return has no digest, so it may be filled in.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import TypeAlias
 
 from taizhang.domain.reports.typesetting.document import heading_label
 
@@ -60,7 +59,7 @@ class GatheringSheet:
     signers: tuple[str, ...] = ()  # The labels of the people who sign below the form by hand.
 
 
-Block: TypeAlias = BookSection | Text | Grid | GatheringSheet
+Block = BookSection | Text | Grid | GatheringSheet
 
 
 @dataclass(frozen=True, slots=True)

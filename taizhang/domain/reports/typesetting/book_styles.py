@@ -1,7 +1,5 @@
 """Lay out the Word file of a book: its page, its styles and its fields."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from functools import cache
 from io import BytesIO

@@ -1,7 +1,5 @@
 """Write the tables of a book's Word file as XML: through python-docx, ten thousand cells would take many seconds."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple

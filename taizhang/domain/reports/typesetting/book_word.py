@@ -1,7 +1,5 @@
 """Build a book as .docx. The program that opens it calculates the page numbers of the contents."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from io import BytesIO
 from typing import TYPE_CHECKING

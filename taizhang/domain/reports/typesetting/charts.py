@@ -1,7 +1,5 @@
 """Render the ECharts options of on-screen charts to SVG for printing, without a browser."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from functools import cache, lru_cache

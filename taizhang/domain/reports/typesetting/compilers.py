@@ -1,7 +1,5 @@
 """Compile Typst templates with the shipped fonts, so that PDFs look the same on every machine."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 from threading import Lock

@@ -1,7 +1,5 @@
 """The data classes that describe a printed document, with the numbering of headings and conversion to JSON."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, fields, is_dataclass, replace
@@ -9,7 +7,7 @@ from datetime import date
 from enum import StrEnum
 from functools import cache
 from itertools import pairwise
-from typing import Any, TypeAlias
+from typing import Any
 
 from taizhang.kernel.tables.values import KnownDay
 from taizhang.kernel.text.numerals import chinese_number
@@ -38,7 +36,7 @@ class Number:
     citation: str
 
 
-Run: TypeAlias = str | Number
+Run = str | Number
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +96,7 @@ class Picture:
     width: int
 
 
-Block: TypeAlias = Paragraph | Table | Chart | Picture
+Block = Paragraph | Table | Chart | Picture
 
 
 @dataclass(frozen=True, slots=True)

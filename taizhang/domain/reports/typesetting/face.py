@@ -1,7 +1,5 @@
 """A typeface of official documents."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """Typeset a document or a book in one of the supported file formats, PDF or Word."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date
 

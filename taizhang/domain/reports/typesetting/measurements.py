@@ -1,7 +1,5 @@
 """Measure the files of a document against GB/T 9704-2012."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass

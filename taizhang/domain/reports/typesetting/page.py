@@ -1,7 +1,5 @@
 """Define the page of GB/T 9704-2012 and break lines that are too long for it."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Typeset documents and sign-in slips as PDF, replacing missing characters."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

@@ -9,8 +9,6 @@ The "mark" is the red heading with the issuer's name, and a "rule" is a horizont
 Word, whereas a `Paragraph` is a block of our document. Indents are often counted in characters (`char_width`).
 """
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import TYPE_CHECKING, Any
 

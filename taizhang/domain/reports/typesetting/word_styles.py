@@ -1,7 +1,5 @@
 """Lay out Word files: page, styles, Chinese fonts, rules and reproducible bytes."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from copy import deepcopy
 from datetime import UTC, datetime

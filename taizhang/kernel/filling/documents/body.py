@@ -1,7 +1,5 @@
 """Divide the body of a Word form into sheets of rows and cells that refer to their XML elements."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The content controls of Word that store a value besides their text: checkboxes, dates and lists."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from datetime import date, datetime

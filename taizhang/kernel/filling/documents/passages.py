@@ -10,8 +10,6 @@ A "content control" is an input field of Word. Its "setting" is the element that
 (`controls.py`), and its "prompt" is the placeholder text that it shows while empty.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from copy import deepcopy
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Describe a Word form as the sheets of a blank form."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

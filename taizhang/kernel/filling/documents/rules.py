@@ -1,7 +1,5 @@
 """Validate the changes to a Word form before they are written."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from taizhang.kernel.errors import N_, Refused

@@ -1,7 +1,5 @@
 """Write values and further rows into a Word form."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from copy import deepcopy
 

@@ -1,7 +1,5 @@
 """Rectangular areas of cells, and the references to them in formulas."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import product

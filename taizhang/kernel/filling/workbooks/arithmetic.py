@@ -9,8 +9,6 @@ raises `UnknownResult`. `ZeroDivisionError` stands for #DIV/0!, the only error t
 function, add a case to `_call`.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable
 from dataclasses import dataclass, replace

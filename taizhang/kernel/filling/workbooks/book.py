@@ -1,7 +1,5 @@
 """Open a workbook for editing, and save it."""
 
-from __future__ import annotations
-
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
 
 from taizhang.kernel.errors import N_

@@ -12,8 +12,6 @@ a boolean and "e" for an error. `shifts` describes the inserted rows and written
 lower case (`insertions.py`).
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import Counter, defaultdict

@@ -1,7 +1,5 @@
 """Fill a workbook as a trial, to find problems with its formulas before the user downloads it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

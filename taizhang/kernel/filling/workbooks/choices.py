@@ -1,7 +1,5 @@
 """Read the choices of validation lists."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

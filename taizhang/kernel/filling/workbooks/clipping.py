@@ -1,7 +1,5 @@
 """Keep written texts from being clipped. The widths of the columns stay, because the sender fitted them to a page."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Read the criteria of COUNTIF and SUMIF, as far as Excel and LibreOffice agree on them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from fnmatch import fnmatchcase

@@ -1,7 +1,5 @@
 """Find the formulas that inserting rows may have made wrong, even after their references were adjusted."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

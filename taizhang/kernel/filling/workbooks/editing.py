@@ -1,7 +1,5 @@
 """Apply changes to a workbook: insert the rows, write the values, and renew what is calculated from them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from taizhang.kernel.filling.structure import SheetChanges

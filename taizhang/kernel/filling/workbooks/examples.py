@@ -1,7 +1,5 @@
 """Make rows of examples into ordinary rows of their table, before any row is inserted."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

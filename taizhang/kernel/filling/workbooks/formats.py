@@ -8,8 +8,6 @@ holds the XML. Because a form consists largely of empty cells, `_pad` first exte
 A `Place` counts rows from 1 and columns from 0, whereas `Sheet.rows` and `Sheet.merged` count both from 0.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,18 +1,13 @@
 """Work on an uploaded workbook in a process with limited memory and time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
-from typing import TypeVar
 
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.system.isolation import ReaderExhausted, ReaderFailed, call_isolated
 from taizhang.kernel.tables.limits import damaged
 
-Result = TypeVar("Result")
 
-
-def run_guarded(function: Callable[..., Result], *arguments: object, seconds: int | None = None) -> Result:
+def run_guarded[Result](function: Callable[..., Result], *arguments: object, seconds: int | None = None) -> Result:
     """Call `function` in a child process with limited memory and time.
 
     Refuse the form as too large if a limit is reached, or as damaged if the function fails.

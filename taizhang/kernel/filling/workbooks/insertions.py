@@ -1,7 +1,5 @@
 """Calculate the new positions of rows and areas after rows have been inserted into a sheet."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from taizhang.kernel.filling.structure import SheetChanges

@@ -1,7 +1,5 @@
 """Make room for inserted rows: move everything below them, and adjust everything that refers to it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping
 

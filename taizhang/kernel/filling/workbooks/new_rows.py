@@ -3,8 +3,6 @@
 The rows below the insertion must already have been moved down.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from taizhang.kernel.filling.structure import Place

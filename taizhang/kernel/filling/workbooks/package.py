@@ -1,7 +1,5 @@
 """The parts of an .xlsx file (ECMA-376, part 2). A part that is never parsed is saved byte for byte."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable
 from fnmatch import fnmatch

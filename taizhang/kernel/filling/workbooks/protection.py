@@ -1,7 +1,5 @@
 """Refuse changes that a sheet's protection forbids, or that a merged cell would hide."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from taizhang.kernel.errors import N_, Refused

@@ -1,7 +1,5 @@
 """Find the cells that a reference means: on one sheet or several, by a defined name, or in a table of Excel."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

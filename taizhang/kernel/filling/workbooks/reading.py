@@ -1,7 +1,5 @@
 """Read a blank form from a workbook file."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from taizhang.kernel.errors import N_, Refused

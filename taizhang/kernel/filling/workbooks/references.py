@@ -1,7 +1,5 @@
 """Adjust the references of formulas to inserted rows."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Renew the stored results of formulas, for previews and importers, which calculate nothing themselves."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from taizhang.kernel.filling.structure import FormulaReport, Place

@@ -3,8 +3,6 @@
 This is needed because rows are inserted into each sheet separately.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """Turn a workbook in Strict Open XML (ISO/IEC 29500) into the usual, transitional form, which WPS reads too."""
 
-from __future__ import annotations
-
 import re
 
 from taizhang.kernel.filling.workbooks.package import WORKBOOK, Package

@@ -1,7 +1,5 @@
 """The shared string table of a workbook (ECMA-376, part 1, 18.4)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from copy import deepcopy

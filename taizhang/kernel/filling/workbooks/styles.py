@@ -1,7 +1,5 @@
 """Read the styles of cells, and add variants of them (ECMA-376, part 1, 18.8). No existing style changes."""
 
-from __future__ import annotations
-
 from copy import deepcopy
 from dataclasses import dataclass
 

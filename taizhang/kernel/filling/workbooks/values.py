@@ -1,7 +1,5 @@
 """Write values into cells with the right type and format, so that they display and calculate correctly."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """The rows and cells of a sheet, as its XML stores them (ECMA-376, part 1, 18.3)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from html import escape

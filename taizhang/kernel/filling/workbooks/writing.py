@@ -1,7 +1,5 @@
 """Fill a blank workbook in a guarded child process, and return the resulting file."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Explain a grade, and how to reach a better one, in Chinese or English."""
 
-from __future__ import annotations
-
 from taizhang.kernel.language import localize, ordinal, plural
 from taizhang.kernel.scoring.changing import WayToGrade
 from taizhang.kernel.scoring.grading import GradeResult, capped, places

@@ -9,8 +9,6 @@ without trailing zeros. Because the printed numbers are rounded, `equals` writes
 arithmetic would get another result.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass

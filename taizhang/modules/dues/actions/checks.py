@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import date, datetime
 from decimal import Decimal
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.db.models import QuerySet
@@ -27,15 +27,13 @@ from taizhang.modules.dues.facts import EVIDENCE
 from taizhang.modules.dues.members import select_approvals, temporary_branch_error
 from taizhang.modules.dues.models import Decidable, Relief, Remittance, State, Withdrawable
 
-Row = TypeVar("Row", bound=Withdrawable)
-
 
 def lock_account(organization_id: UUID) -> None:
     """Lock an organisation's dues account against other changes until the transaction ends."""
     lock_series(f"dues {organization_id}")
 
 
-def find_repeated(model: type[Row], key: UUID, organization_id: UUID) -> Row | None:
+def find_repeated[Row: Withdrawable](model: type[Row], key: UUID, organization_id: UUID) -> Row | None:
     """Lock a dues account, and return the row that an earlier submission created with the ID `key`, or None.
 
     Refuse if that row belongs to another organisation or was withdrawn.
@@ -52,7 +50,7 @@ def find_repeated(model: type[Row], key: UUID, organization_id: UUID) -> Row | N
     return repeated
 
 
-def lock_unwithdrawn(row: Row) -> Row:
+def lock_unwithdrawn[Row: Withdrawable](row: Row) -> Row:
     """Lock a dues row and return its current state, refusing one that was withdrawn."""
     locked = type(row)._default_manager.select_for_update().get(pk=row.pk)
     if locked.withdrawn_at is not None:

@@ -1,7 +1,7 @@
 """Helpers that all pages of dues share: addresses, the template context and form submission."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from django import forms
 from django.urls import reverse
@@ -14,8 +14,6 @@ from taizhang.modules.dues import labels
 from taizhang.modules.dues.lookups import COLLECT, REMIT, VIEW, may
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.shortcuts import catch_refusal
-
-Result = TypeVar("Result")
 
 
 def account_url(place: Placement, name: str = "account") -> str:
@@ -51,7 +49,7 @@ def build_context(request: PageRequest, place: Placement, current: str = "") -> 
     }
 
 
-def submit(form: forms.BaseForm, act: Callable[[], Result]) -> Result | None:
+def submit[Result](form: forms.BaseForm, act: Callable[[], Result]) -> Result | None:
     """Call `act` if `form` is valid, and return its result.
 
     Return None if the form is invalid or `act` refuses. A refusal is added to the form's errors.

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 from decimal import Decimal
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal
 from uuid import UUID
 
 from ninja import Schema
@@ -33,7 +33,6 @@ from taizhang.web.api.schemas import Body, Limit, Sent, Word, build_body, read_b
 from taizhang.web.ui.pages import PageRequest
 
 LONGEST_TEXT = 120  # The most characters of a bank's name or a chapter.
-S = TypeVar("S", bound=Schema)
 KindName = Literal["one", "several", "true_false", "blank", "short"]
 Marks = Annotated[str, StringConstraints(pattern=r"^[0-9]{1,3}(\.[0-9])?$")]
 
@@ -256,6 +255,6 @@ def _describe(row: Paper) -> dict[str, Any]:
     return {name: getattr(row, name) for name in PaperLine.model_fields}
 
 
-def _answer(answer: S, *, is_repeated: bool) -> S | Created:
+def _answer[S: Schema](answer: S, *, is_repeated: bool) -> S | Created:
     """Wrap a response body in `Created`, unless the request repeated an earlier one."""
     return answer if is_repeated else Created(answer)

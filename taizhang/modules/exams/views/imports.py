@@ -51,7 +51,7 @@ def new_import(request: PageRequest, key: UUID) -> HttpResponse:
     return render_form(request, "exams/new_import.html", form, {"bank": bank, "earlier": list(earlier)})
 
 
-def offer_upload(request: PageRequest, bank: Bank, file: "UploadedFile[bytes]") -> QuestionImport:
+def offer_upload(request: PageRequest, bank: Bank, file: UploadedFile[bytes]) -> QuestionImport:
     """Parse an uploaded file of questions, and store the result as a `QuestionImport` for the preview."""
     name = file.name or ""
     ending = Path(name).suffix.lower()

@@ -117,7 +117,9 @@ def find_roll(session: Session) -> QuerySet[Person]:
     """Find the people on a session's roll: members with a place on that day, and those already marked present."""
     members = Membership.objects.on(session.held_on).values("person")
     accepted = Invitation.objects.filter(course=session.course_id, answer=Answer.ACCEPTED, person__in=members)
-    return Person.objects.filter(pk__in=accepted.values("person").union(session.attendances.values("person")).order_by())
+    return Person.objects.filter(
+        pk__in=accepted.values("person").union(session.attendances.values("person")).order_by()
+    )
 
 
 def _check_locks(session: Session, changed: Collection[UUID]) -> None:

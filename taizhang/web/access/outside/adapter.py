@@ -17,13 +17,13 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from taizhang.kernel.system.tls import build_client_context
 from taizhang.core.actor import Actor
 from taizhang.domain.access.actions.accounts import ANONYMOUS, note_failed_sign_in
 from taizhang.domain.access.attempts import begin_attempt
 from taizhang.domain.access.models import Account
 from taizhang.domain.notices.actions.links import link_and_notify
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.system.tls import build_client_context
 from taizhang.web.access.lockout import find_source
 from taizhang.web.access.outside.errors import EarlierSession, OtherCompany
 from taizhang.web.access.outside.pending import PendingIdentity, forget_identity, store_identity

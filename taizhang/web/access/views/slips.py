@@ -94,7 +94,7 @@ def print_slips(request: PageRequest) -> HttpResponse:
     """
     try:
         codes = {UUID(key): str(code)[:LONGEST_CODE] for key, code in json.loads(request.POST.get("codes", "")).items()}
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         codes = {}
     accounts = list(Account.objects.filter(pk__in=codes))
     if not accounts:

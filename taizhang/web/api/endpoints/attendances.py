@@ -137,13 +137,13 @@ class _Sent:
     new: dict[UUID, str]
 
     @classmethod
-    def of(cls, request: PageRequest, items: Sequence[PresenceSent]) -> "_Sent":
+    def of(cls, request: PageRequest, items: Sequence[PresenceSent]) -> _Sent:
         """Hash the `items` of a batch, and look up which of their IDs were sent before."""
         digests = [hash_request(request, presence_sent) for presence_sent in items]
         by_id = dict(zip((presence_sent.id for presence_sent in items), digests, strict=True))
         return cls(digests, find_idempotency_keys(by_id, request.account), {})
 
-    def entered(self, roll: "_Roll", item: PresenceSent, digest: str) -> Receipt:
+    def entered(self, roll: _Roll, item: PresenceSent, digest: str) -> Receipt:
         """Apply one attendance item, whose hash is `digest`, to `roll` and return its receipt.
 
         An ID that is repeated within the batch is treated like one that was sent before.

@@ -286,7 +286,7 @@ def _load_and_describe_entry(request: PageRequest, key: UUID) -> RegisterEntryLi
 
 def _describe_entries(request: PageRequest, rows: Sequence[Entry]) -> list[RegisterEntryLine]:
     states = conceal_decisions(request, load_states(rows, request.on))
-    return list(map(_entry, states, describe_progress(request, states)))
+    return list(map(_entry, states, describe_progress(request, states), strict=True))
 
 
 def _entry(state: EntryState, progress: EntryProgressLine) -> RegisterEntryLine:

@@ -11,8 +11,6 @@ In the content, a *band* is a grade, an *institution* is a requirement of the ru
 shared part that is defined under `parts`.
 """
 
-from __future__ import annotations
-
 import copy
 import re
 import unicodedata
@@ -234,7 +232,7 @@ def value_at(content: Content, path: str) -> Any:
     for step in parse_path(path):
         try:
             value = value[step]
-        except (KeyError, IndexError, TypeError):
+        except KeyError, IndexError, TypeError:
             return None
     return value
 
@@ -297,7 +295,7 @@ def _find_parent(content: dict[str, Any], path: str) -> tuple[Any, str | int]:
     for step in way:
         try:
             above = above[step]
-        except (KeyError, IndexError, TypeError):
+        except KeyError, IndexError, TypeError:
             raise refuse_unknown_path(path) from None
     return above, last
 
@@ -356,7 +354,7 @@ def _drop_outdated_ends(content: Content) -> dict[str, Any]:
 def _points_of(value: Any) -> float | None:
     try:
         return float(value)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
 
 

@@ -166,5 +166,5 @@ def _find_code(entry: Any) -> str:
 def _read_layout(text: str) -> Layout:
     try:
         return {path: str(code) for path, code in json.loads(text).items()}
-    except (ValueError, AttributeError, RecursionError):
+    except ValueError, AttributeError, RecursionError:
         return {}

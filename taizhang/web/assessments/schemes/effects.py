@@ -1,7 +1,5 @@
 """Summarise and chart how a draft scheme would change organisations' marks and grades."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any

@@ -9,11 +9,8 @@ part with the mark 80 goes from a weight of 30% to 40%, it contributes 24 and th
 +8.00. `_grade_reasons` adds what else affects the grade. A *band* is a grade, and its *line* is its threshold.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
 
 from django.utils.translation import gettext
 
@@ -33,7 +30,7 @@ from taizhang.web.assessments.schemes.what_if import NO_GRADE, SchemeEffect, Wha
 
 MOST_REASONS = 3  # The most parts that are named, the greatest change first.
 # The code and name of a part, and the units that it contributes to the mark.
-Contribution: TypeAlias = tuple[str, str, int]
+type Contribution = tuple[str, str, int]
 
 
 @dataclass(frozen=True, slots=True)

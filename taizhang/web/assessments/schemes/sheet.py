@@ -99,7 +99,7 @@ class SheetRow:
     inputs: list[SheetInput]
     is_new: bool = False
     wrong: list[str] = field(default_factory=list)
-    parts: list["SheetRow"] = field(default_factory=list)
+    parts: list[SheetRow] = field(default_factory=list)
 
     @property
     def id(self) -> str:
@@ -230,7 +230,7 @@ class Sheet:
         text = "" if value is None else gettext("no cap") if value == NO_CAP and key in CAP_KEYS else str(value)
         return SheetInput(path, f"{line.identity}.{key}", key, text, labels.list_options(self.content, key, text))
 
-    def _compare(self, before: "Sheet") -> Iterator[SchemeDifference]:
+    def _compare(self, before: Sheet) -> Iterator[SchemeDifference]:
         """Mark the rows and inputs that differ from the sheet `before`, and yield each difference."""
         for identity, row in self.rows.items():
             old = before.rows.get(identity)

@@ -1,7 +1,5 @@
 """Compare all organisations' marks and grades under two assessment schemes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass

@@ -18,6 +18,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Assessment, Objection, Override, SchemeVersion, Stage
 from taizhang.domain.assessments.schemefile.leaves import MEMBERS
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import Seal
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
@@ -39,6 +40,7 @@ class MainScheme:
     valid_to: date | None
     last_closed: str | None
     locked_until: date | None  # The last day of the latest locked year.
+    first_due_on: date | None  # The due day of the district's earliest duty.
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +77,7 @@ def _select_main_schemes(office_id: UUID) -> QuerySet[Any, Any]:
         .annotate(
             last_closed=Subquery(closed.order_by("-period").values("period")[:1]),
             locked_until=Subquery(years.order_by("-last_on").values("last_on")[:1]),
+            first_due_on=Subquery(Duty.objects.order_by("due_on").values("due_on")[:1]),
         )
         .order_by("period_kind", "-valid_from", "-version")
     )
@@ -98,7 +101,7 @@ def _find_next_period(versions: list[MainScheme], today: date) -> Period | None:
     """Find the ended period that the office should close next. `versions` are of one kind of period, latest first.
 
     An office is asked to go on after the last period that it closed. If it has never closed one of this kind, it is
-    asked only for the period that has just ended.
+    asked only for the period that has just ended. A period before the first duty has nothing to assess.
     """
     latest = versions[0]
     last_ended = Period.containing(today, latest.period_kind).previous
@@ -107,7 +110,7 @@ def _find_next_period(versions: list[MainScheme], today: date) -> Period | None:
         version = next((version for version in versions if version.valid_from <= period.first), None)
         is_assessed = version is not None and period.first <= (version.valid_to or date.max)
         is_closable = period.year >= today.year - 1 and period.last > (latest.locked_until or date.min)
-        if is_assessed and is_closable:
+        if is_assessed and is_closable and period.last >= (latest.first_due_on or date.max):
             return period
         period = period.next
     return None

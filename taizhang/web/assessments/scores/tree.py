@@ -134,7 +134,7 @@ class ScoreRow:
     openings: tuple[EvidenceLink, ...]  # For a leaf, the links to the rows that it counts.
     idle: bool  # True for a leaf that does not apply.
     ahead: bool  # True for a leaf that is not due yet.
-    parts: "tuple[ScoreRow, ...]"
+    parts: tuple[ScoreRow, ...]
 
     @property
     def leaf(self) -> bool:

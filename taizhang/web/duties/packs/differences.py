@@ -1,7 +1,5 @@
 """Comparison of a new rule pack with the one in force, by content and by the organisations affected."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import date

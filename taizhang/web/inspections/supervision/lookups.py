@@ -20,7 +20,7 @@ def may_set_supervision(request: PageRequest) -> bool:
     return request.on == request.today and policy.may(request.account, SET_PERMISSION, on=request.today)
 
 
-def find_visible_versions(request: PageRequest) -> "QuerySet[Coverage]":
+def find_visible_versions(request: PageRequest) -> QuerySet[Coverage]:
     """Find the versions of supervision assignments that the user may see. Only publishers see drafts."""
     if not policy.may(request.account, VIEW_PERMISSION, on=request.today):
         return Coverage.objects.none()

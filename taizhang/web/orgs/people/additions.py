@@ -1,17 +1,15 @@
 """Extension points through which modules and procedures add content to the pages about members."""
 
 from collections.abc import Callable
-from typing import Any, Generic, ParamSpec
+from typing import Any
 
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.web.additions import Slot
 from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
-Arguments = ParamSpec("Arguments")
 
-
-class ContextSlot(Generic[Arguments]):
+class ContextSlot[**Arguments]:
     """An extension point through which a higher layer adds template variables to a page.
 
     The page may not import that layer itself.

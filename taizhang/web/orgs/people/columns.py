@@ -13,7 +13,7 @@ from taizhang.core.cache import Sources, cached_parts
 from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest, identify_reader
 
-_columns: dict[str, "ModuleColumn"] = {}
+_columns: dict[str, ModuleColumn] = {}
 
 
 class Cell(NamedTuple):

@@ -43,7 +43,7 @@ class PlanSummary:
     theme: str
 
     @classmethod
-    def of(cls, plan: GatheringPlan) -> "PlanSummary":
+    def of(cls, plan: GatheringPlan) -> PlanSummary:
         """Summarise a stored plan."""
         return cls(plan.pk, plan.institutions, plan.day, plan.starts_at, plan.place, plan.theme)
 

@@ -271,7 +271,7 @@ def _at_least(field: FieldDefinition) -> Callable[[Any, str], Any]:
     def apply(rows: Any, text: str) -> Any:
         try:
             least = _read_least(field, text)
-        except (ValueError, ArithmeticError):
+        except ValueError, ArithmeticError:
             least = None
         if least is None:
             return rows.none()

@@ -118,7 +118,7 @@ def _find_open_entries(request: PageRequest, definition: RegisterDefinition) -> 
     return replace(entries, misfits=misfits)
 
 
-def _begin_with_workbook(request: PageRequest, file: "UploadedFile[bytes]") -> str:
+def _begin_with_workbook(request: PageRequest, file: UploadedFile[bytes]) -> str:
     """Store a workbook as an import, and return the URL of the page that drafts a new register from it.
 
     If the workbook matches a register that has ended, return the URL of that register's year-end choice instead.
@@ -130,7 +130,7 @@ def _begin_with_workbook(request: PageRequest, file: "UploadedFile[bytes]") -> s
     return reverse("registers:draft", args=[run.pk])
 
 
-def _read_text(request: PageRequest, file: "UploadedFile[bytes] | None") -> str:
+def _read_text(request: PageRequest, file: UploadedFile[bytes] | None) -> str:
     """Return the definition text from the uploaded `file`, or else from the posted text field."""
     if file is not None:
         return decode_text(file.read()) or ""

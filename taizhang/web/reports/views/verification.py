@@ -54,7 +54,7 @@ from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
-_module_sources: dict[str, "RowSource"] = {}
+_module_sources: dict[str, RowSource] = {}
 
 
 class RowSource(NamedTuple):

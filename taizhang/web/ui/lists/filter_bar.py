@@ -44,7 +44,7 @@ def is_short_list(count: int) -> bool:
 
 
 def arrange_filter(
-    fields: Sequence[Field], chips: Sequence["Chip"] = (), links: Sequence["ChipLink"] = (), count: int | None = None
+    fields: Sequence[Field], chips: Sequence[Chip] = (), links: Sequence[ChipLink] = (), count: int | None = None
 ) -> FilterBar:
     """Decide which of a list's filter fields are visible at first, and which are collapsed.
 
@@ -67,7 +67,7 @@ def arrange_filter(
     )
 
 
-def _list_drawn(fields: Sequence[Field], chips: Sequence["Chip"]) -> list[Field]:
+def _list_drawn(fields: Sequence[Field], chips: Sequence[Chip]) -> list[Field]:
     return [field for field in fields if field.get("type") not in UNSEEN_TYPES and _offers_choice(field, chips)]
 
 
@@ -80,7 +80,7 @@ def _is_optional_condition(field: Field) -> bool:
     return bool(field.get("value")) and not field.get("front")
 
 
-def _list_used(fields: Sequence[Field], front: Sequence[Field], links: Sequence["ChipLink"]) -> list[Field]:
+def _list_used(fields: Sequence[Field], front: Sequence[Field], links: Sequence[ChipLink]) -> list[Field]:
     """List the active filter fields that are neither visible (`front`) nor shown by a selected quick-filter button."""
     shown_by_chips = {link.chip.field for link in links if link.is_current}
     conditions = [field for field in fields if field.get("value") and field.get("type") != "carried"]
@@ -92,13 +92,13 @@ def _choose_front(drawn: Sequence[Field]) -> list[Field]:
     return [*searches, *(field for field in drawn if field.get("front") and field not in searches)] or [*drawn[:1]]
 
 
-def _leaves_rows_out(links: Sequence["ChipLink"]) -> bool:
+def _leaves_rows_out(links: Sequence[ChipLink]) -> bool:
     """Check whether any quick-filter button leads to rows that the list does not currently show."""
     most = max((link.count.number for link in links), default=0)
     return bool(links) and not any(link.is_current and link.is_all and link.count.number == most for link in links)
 
 
-def _leave_out_chips(field: Field, chips: Sequence["Chip"]) -> Field:
+def _leave_out_chips(field: Field, chips: Sequence[Chip]) -> Field:
     """Return a filter field without the options that the quick-filter buttons `chips` already offer.
 
     The selected option is kept, so that the form still submits it.
@@ -107,7 +107,7 @@ def _leave_out_chips(field: Field, chips: Sequence["Chip"]) -> Field:
     return {**field, "options": [option for option in field.get("options") or () if str(option[0]) not in offered]}
 
 
-def _offers_choice(field: Field, chips: Sequence["Chip"]) -> bool:
+def _offers_choice(field: Field, chips: Sequence[Chip]) -> bool:
     """Check whether a filter field offers any choice that the chips do not, and so is worth showing."""
     offered = {str(chip.value) for chip in chips if chip.field == field["name"]}
     if field.get("type") == "checkbox":

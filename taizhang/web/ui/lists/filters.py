@@ -20,7 +20,7 @@ from datetime import date
 from enum import Enum
 from functools import lru_cache, reduce
 from types import UnionType
-from typing import Any, Self, TypeVar, Union, get_args, get_origin, get_type_hints
+from typing import Any, Self, Union, get_args, get_origin, get_type_hints
 from urllib.parse import urlencode
 from uuid import UUID
 
@@ -35,8 +35,6 @@ from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
 from taizhang.web.ui.formats import format_days_in
 
-T = TypeVar("T")
-Rows = TypeVar("Rows", bound=QuerySet[Any])
 Options = Sequence[tuple[str, Any]]
 
 
@@ -60,7 +58,7 @@ class Condition:
     front: bool = False  # The field defines which list this is, as a period does, so even a short list shows it.
 
 
-def condition(
+def condition[T](
     label: StrPromise | str,
     apply: Callable[[Any, Any], Any] | str,
     *,
@@ -74,12 +72,12 @@ def condition(
     return field(default=default, metadata=declared)
 
 
-def applied_by_view(rows: Rows, _value: Any) -> Rows:
+def applied_by_view[Rows: QuerySet[Any]](rows: Rows, _value: Any) -> Rows:
     """Return `rows` unchanged. This is the `apply` of a filter field that the view applies itself."""
     return rows
 
 
-def search_organizations(rows: Rows, words: str) -> Rows:
+def search_organizations[Rows: QuerySet[Any]](rows: Rows, words: str) -> Rows:
     """Filter `rows` to those whose organisation has `words` in its name, pinyin or code.
 
     `rows` must be annotated with their organisation's placement, as by `placed()`.
@@ -112,7 +110,7 @@ class Filter:
         values["columns"] = [",".join(values["columns"])] if values["columns"] else []
         return cls(**{name: _read(hints[name], texts) for name, texts in values.items() if texts})
 
-    def apply(self, rows: Rows) -> Rows:
+    def apply[Rows: QuerySet[Any]](self, rows: Rows) -> Rows:
         """Return the rows that meet every condition that is set."""
         return reduce(_applied, ((item, value) for item, _name, value in self.set()), rows)
 
@@ -285,11 +283,11 @@ class Selection:
     def __bool__(self) -> bool:
         return bool(self.keys) or self.everything
 
-    def narrow(self, rows: Rows, field: str = "pk") -> Rows:
+    def narrow[Rows: QuerySet[Any]](self, rows: Rows, field: str = "pk") -> Rows:
         """Filter `rows` to the ticked ones. If nothing is ticked, return all."""
         return rows if self.everything or not self.keys else rows.filter(**{f"{field}__in": self.keys})
 
-    def rows(self, rows: Rows, field: str = "pk", most: int = MOST) -> Rows:
+    def rows[Rows: QuerySet[Any]](self, rows: Rows, field: str = "pk", most: int = MOST) -> Rows:
         """Return the ticked `rows` for a bulk action. Refuse if there are none, or more than `most`."""
         if not self:
             raise Refused(

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 from functools import reduce
-from typing import Any, Generic, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.core.exceptions import FieldDoesNotExist, ValidationError
@@ -20,14 +20,12 @@ from taizhang.core.statements import Statement, as_statement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.templating import change_query
 
-M = TypeVar("M", bound=Model)
-T = TypeVar("T")
 SIZE = 60  # The rows on a page, which is enough for all members of a branch.
 CURSOR = re.compile(r"(.+)\.([0-9]{1,9})")  # The sort key of a row, and its position in the list.
 
 
 @dataclass(frozen=True, slots=True)
-class Slice(Generic[T]):
+class Slice[T]:
     """The rows of one page of a list, and the cursors of the neighbouring pages ("" if there is none)."""
 
     rows: list[T]
@@ -39,7 +37,7 @@ class Slice(Generic[T]):
         return len(self.rows)
 
 
-def slice_rows(
+def slice_rows[M: Model](
     rows: QuerySet[M] | Statement, order: Sequence[str], query: Mapping[str, str], size: int = SIZE
 ) -> Slice[M]:
     """Load the page of `rows` that `?after=` or `?before=` selects, with one query.
@@ -80,7 +78,7 @@ def _find_first_position(cursor_position: int | None, count: int, *, backwards: 
     return max(2, cursor_position - count if backwards else cursor_position + 1)
 
 
-def _build_slice(
+def _build_slice[M: Model](
     page: list[M], order: Sequence[str], first: int | None, *, has_previous: bool, has_next: bool
 ) -> Slice[M]:
     """Wrap the rows of `page`, which begins at the position `first`, with the cursors of its neighbouring pages."""
@@ -95,7 +93,7 @@ def _build_slice(
     )
 
 
-def slice_list(rows: Sequence[T], query: Mapping[str, str], size: int = SIZE) -> Slice[T]:
+def slice_list[T](rows: Sequence[T], query: Mapping[str, str], size: int = SIZE) -> Slice[T]:
     """Return the page of already loaded `rows` that `?after=` or `?before=` selects. Its cursors are offsets."""
     cursor = query.get("after") or query.get("before") or "0"
     if not re.fullmatch(r"[0-9]{1,9}", cursor):
@@ -115,7 +113,7 @@ def page_links(query: QueryDict, part: Slice[Any]) -> dict[str, str | None]:
     return {"next": at("after", part.after), "previous": at("before", part.before)}
 
 
-def _beyond(rows: QuerySet[M], order: Sequence[str], values: list[Any]) -> QuerySet[M]:
+def _beyond[M: Model](rows: QuerySet[M], order: Sequence[str], values: list[Any]) -> QuerySet[M]:
     """Filter `rows` to those that sort strictly after the cursor's `values` in `order`."""
     steps: list[Q] = []
     equal = Q()
@@ -226,7 +224,7 @@ class CappedRows(list[Any]):
     more: int = 0
 
 
-def cap_rows(rows: "QuerySet[Any]", most: int) -> CappedRows:
+def cap_rows(rows: QuerySet[Any], most: int) -> CappedRows:
     """Return the first `most` of `rows`, with the number of the others. They are counted only if there are any."""
     capped_rows = CappedRows(rows[: most + 1])
     if len(capped_rows) > most:
@@ -235,7 +233,7 @@ def cap_rows(rows: "QuerySet[Any]", most: int) -> CappedRows:
     return capped_rows
 
 
-def cap_rows_at_once(rows: "QuerySet[Any]", most: int) -> CappedRows:
+def cap_rows_at_once(rows: QuerySet[Any], most: int) -> CappedRows:
     """Return the first `most` of `rows` and the number of the others in one query.
 
     Use this if sorting has to read all rows anyway.

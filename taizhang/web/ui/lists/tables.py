@@ -97,14 +97,14 @@ class Table:
     loading: frozenset[str] = frozenset()
     phone: tuple[str, ...] | None = None
     state: str = "state"
-    sheets: Callable[[Any], Iterable["FurtherSheet"]] | None = None
+    sheets: Callable[[Any], Iterable[FurtherSheet]] | None = None
 
     @property
     def naming(self) -> str:
         """The key of the column that identifies a row, such as its name."""
         return self.head or self.columns[0].key
 
-    def chosen(self, words: str, *, file: bool = False) -> "Table":
+    def chosen(self, words: str, *, file: bool = False) -> Table:
         """Return a copy of the table with only the columns whose keys are in the comma-separated string `words`.
 
         If `words` is empty, the default columns are used. With `file`, the defaults, headings and values for workbooks
@@ -120,7 +120,7 @@ class Table:
         first = [] if self.naming in keys else [self.naming]
         return self._of((by_key[key] for key in first + keys), file=file)
 
-    def _of(self, columns: Iterable[Column], *, file: bool) -> "Table":
+    def _of(self, columns: Iterable[Column], *, file: bool) -> Table:
         translated = tuple(
             replace(
                 column,
@@ -203,7 +203,7 @@ class Count:
     more: bool = False
 
     @classmethod
-    def up_to(cls, number: int, most: int) -> "Count":
+    def up_to(cls, number: int, most: int) -> Count:
         """Return `number` as a `Count` that is capped at `most`."""
         return cls(min(number, most), number > most)
 

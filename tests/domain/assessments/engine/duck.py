@@ -1,7 +1,5 @@
 """DuckDB over the Parquet of facts: a second, independent calculation of every score, which tests compare."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,10 +1,8 @@
 """Schemes as rows, for whoever joins them with facts: a node in a period is a row that names the one above it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import Any, TypeAlias
+from typing import Any
 
 import pyarrow as pa
 
@@ -12,7 +10,7 @@ from taizhang.domain.assessments.facts.table import month_range
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Adjusted, ByCount, ByRate, ByVotes, Least, Mean, Node, Scheme, Weighted
 
-Listed: TypeAlias = list[dict[str, Any]]
+type Listed = list[dict[str, Any]]
 NUMBERS = ("full_at", "out_of", "base", "each", "per_miss", "target", "floor", "most", "most_bonus", "most_deducted")
 FLAGS = ("as_is", "summed")
 _WORDS = {"category", "sort", "role", "measure"}

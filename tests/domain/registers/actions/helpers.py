@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Model
 
@@ -14,7 +14,6 @@ from tests.support.factories.orgs import DAY, SEED, branch, person, street
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.snapshots import built_once
 
-M = TypeVar("M", bound=Model)
 REPAIRS = """\
 register: repairs
 version: 1
@@ -107,7 +106,7 @@ def next_repairs(*changes: tuple[str, str]) -> str:
     return change_text(REPAIRS, ("version: 1", "version: 2"), *changes)
 
 
-def reload(row: M) -> M:
+def reload[M: Model](row: M) -> M:
     return type(row)._default_manager.get(pk=row.pk)
 
 

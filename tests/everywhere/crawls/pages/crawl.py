@@ -81,7 +81,7 @@ class Crawl:
         self.there = there
         self.browsers: dict[Account | None, Client] = {}
         main = pages(there.cast) | {door.url: door.account for door in doors(there, *MAIN_RECORDS)}
-        savepoint = transaction.savepoint()  # An atomic block would switch the cache off.
+        savepoint = transaction.savepoint_create()  # An atomic block would switch the cache off.
         self.visits = list(self._visit_other_routes(main))
         transaction.savepoint_rollback(savepoint)  # Their rows hold texts that the check of the language cannot know.
         self.browsers.clear()

@@ -1,7 +1,5 @@
 """Read the formulas, checks, logs and rate tables of a register's definition file."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 

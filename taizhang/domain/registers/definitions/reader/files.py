@@ -9,8 +9,6 @@ types. The second (`read_formulas`, `complete_steps`) reads formulas and referen
 Parties and papers are then added to the definition, and `_check_whole` checks what spans several parts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import replace

@@ -10,8 +10,6 @@ A stage is a named group of consecutive steps. A round is a run of steps that ca
 to "review" are one round, and the log "rounds" stores the earlier ones.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date

@@ -8,8 +8,6 @@ People fill in a field (it is `typed`) unless it has a `formula`, shows a `known
 calculated field.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from decimal import Decimal
 

@@ -50,7 +50,7 @@ class FileMonth:
     years: Mapping[int, int] = dataclasses.field(default_factory=dict)
 
     @classmethod
-    def find(cls, texts: Iterable[str], today: date) -> "FileMonth":
+    def find(cls, texts: Iterable[str], today: date) -> FileMonth:
         """Return the first month and the first year named in `texts`, which are a file's titles and names."""
         plain = [normalize(text) for text in texts]
         months = (

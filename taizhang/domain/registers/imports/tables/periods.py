@@ -44,12 +44,12 @@ class FilePeriod(NamedTuple):
         """Whether the period names a month or another part of a year."""
         return bool(self.month or self.part)
 
-    def complete(self, other: "FilePeriod") -> "FilePeriod":
+    def complete(self, other: FilePeriod) -> FilePeriod:
         """Return this period with its missing year or part of the year taken from `other`."""
         within = self if self.is_part_of_year else other
         return FilePeriod(self.year or other.year, within.month, within.part)
 
-    def differs(self, other: "FilePeriod") -> bool:
+    def differs(self, other: FilePeriod) -> bool:
         """Return whether this period and `other` contradict each other in their year or part of the year."""
         within = [(period.month, period.part) for period in (self, other) if period.is_part_of_year]
         return len(set(within)) > 1 or len({self.year, other.year} - {None}) > 1

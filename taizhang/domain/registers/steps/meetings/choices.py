@@ -14,7 +14,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from difflib import SequenceMatcher
-from typing import TypeAlias
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q
@@ -54,7 +53,7 @@ class RecordChoice:
     ballot_id: UUID | None = None
 
 
-MeetingChoice: TypeAlias = RecordChoice | MeetingCount
+MeetingChoice = RecordChoice | MeetingCount
 
 
 @dataclass(frozen=True, slots=True)

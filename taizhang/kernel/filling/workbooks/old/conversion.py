@@ -9,8 +9,6 @@ read from the file's raw binary "records" (`records.py`), whose format is called
 `Conversion.losses`.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import dataclass, field
 from io import BytesIO, StringIO

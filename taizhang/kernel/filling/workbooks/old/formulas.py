@@ -3,8 +3,6 @@
 The decompiler of xlrd is not used, because it drops parentheses: it reads A1-(B1+C1) as A1-B1+C1.
 """
 
-from __future__ import annotations
-
 import struct
 from typing import Any
 
@@ -52,7 +50,7 @@ def decompile(book: Any, tokens: bytes, origin: tuple[int, int] = (0, 0), *, is_
         return None
     try:
         return _Decompiler(book, tokens, origin, is_shared).read()
-    except (LookupError, ValueError, struct.error):
+    except LookupError, ValueError, struct.error:
         return None
 
 

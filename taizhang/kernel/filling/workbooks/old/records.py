@@ -1,7 +1,5 @@
 """Read the records of an old workbook that xlrd skips ([MS-XLS], 2.3)."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from enum import IntEnum
 from struct import unpack_from

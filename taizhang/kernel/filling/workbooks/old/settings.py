@@ -1,7 +1,5 @@
 """Convert the settings of an old sheet: its view, printing, protection and validation ([MS-XLS], 2.4)."""
 
-from __future__ import annotations
-
 from struct import unpack_from
 from typing import Any
 

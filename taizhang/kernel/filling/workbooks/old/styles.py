@@ -1,7 +1,5 @@
 """Convert the cell styles of an old .xls workbook. Each tuple of names is indexed by the file's numeric codes."""
 
-from __future__ import annotations
-
 from copy import copy
 from itertools import pairwise
 from typing import Any

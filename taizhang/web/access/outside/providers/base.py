@@ -60,7 +60,7 @@ class BaseProvider(OAuth2Provider):  # type: ignore[misc]  # allauth ships no ty
         response: HttpResponse = OAuth2CallbackView.adapter_view(self.get_oauth2_adapter(request))(request)
         return response
 
-    def get_oauth2_adapter(self, request: HttpRequest) -> "Flow":
+    def get_oauth2_adapter(self, request: HttpRequest) -> Flow:
         """Return the `Flow` that allauth uses for this service."""
         return Flow(request, self)
 

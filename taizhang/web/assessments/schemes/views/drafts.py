@@ -1,7 +1,5 @@
 """Create, download, delete and restore drafts of schemes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 from typing import Any

@@ -123,7 +123,7 @@ def scheme_list(request: PageRequest) -> HttpResponseBase:
                   context={"drafts": drafts, "may_publish": may_publish, "offers": offers})  # fmt: skip
 
 
-def _list_newer_defaults() -> list["ShippedScheme"]:
+def _list_newer_defaults() -> list[ShippedScheme]:
     """List the shipped default schemes to offer as upgrades.
 
     A default scheme is offered if the latest version published under its code is outdated.

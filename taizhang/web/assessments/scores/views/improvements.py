@@ -15,8 +15,6 @@ For example, with 6 of 6 duties met and 4 not due yet, today's mark is 100 and t
 a lift of 10 points. The 40 points that today's mark could lose are the *stake* (`_describe_stake`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date

@@ -21,7 +21,7 @@ class SummaryPart(NamedTuple):
     number: int
     url: str
     look: str = ""
-    details: Sequence["SummaryPart"] = ()
+    details: Sequence[SummaryPart] = ()
 
 
 class GridSummary(NamedTuple):

@@ -1,7 +1,5 @@
 """Views that check a rule pack file, preview its effect on scores, publish it and withdraw it."""
 
-from __future__ import annotations
-
 import tempfile
 from dataclasses import dataclass
 from datetime import date
