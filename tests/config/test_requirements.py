@@ -21,7 +21,7 @@ def list_problems(features: Features) -> list[str]:
     return [" ".join(remark.translate("zh-hans")) for remark in check_features(features) if remark.state is State.WRONG]
 
 
-def test_postgresql_14_is_enough() -> None:
+def test_postgresql_15_is_enough() -> None:
     assert list_problems(SUITABLE) == []
 
 

@@ -87,7 +87,7 @@ def compare_revisions(assessment: Assessment, since: int = 1) -> list[ResultChan
         for revision in (assessment.revision, since)
     )
     # The database compares the revisions, because most rows are unchanged.
-    changed = sorted(now.difference(then), key=itemgetter(1))
+    changed = sorted(now.difference(then).order_by(), key=itemgetter(1))
     before = {row[0]: row[2:] for row in then.filter(organization__in=[row[0] for row in changed])}
     return [
         ResultChange(key, path, (before[key][0], units), (before[key][1], grade), (before[key][2], rank))

@@ -48,7 +48,7 @@ def test_a_program_is_told_of_each_step_and_of_no_value(hook):
     headers, body = hook.posts[0]
     expected = signature(reveal(webhook.secret), headers["Taizhang-Timestamp"], body)
     assert headers["Taizhang-Signature"] == expected
-    assert not Delivery.objects.exclude(event=None).exists()
+    assert not Delivery.objects.filter(event__isnull=False).exists()
 
 
 def test_only_webhooks_report_to_programs():

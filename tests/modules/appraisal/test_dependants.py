@@ -63,7 +63,7 @@ def test_a_withdrawn_record_cannot_bring_a_second_appraisal_back():
 
 def list_appraisals_to_do(account) -> set[str]:
     page = html.fromstring(browser_of(account).get("/inbox/").text)
-    return set(page.xpath("//main//a[starts-with(@href, '/appraisals/')]/@href"))
+    return {link.partition("?")[0] for link in page.xpath("//main//a[starts-with(@href, '/appraisals/')]/@href")}
 
 
 def test_what_earlier_versions_allowed_is_listed_for_the_office_until_one_of_two_appraisals_is_withdrawn(settings):
