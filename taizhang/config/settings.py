@@ -232,6 +232,7 @@ MAIL_SERVER = {
     "timeout": 10,  # seconds
 }
 MAILERS = {"default": {"OPTIONS": MAIL_SERVER}} if MAIL_SERVER["host"] else {}  # Without a host, no e-mail is sent.
+SILENCED_SYSTEM_CHECKS = ["mail.W001"]  # It warns that there is no mail server.
 DEFAULT_FROM_EMAIL = os.environ.get("TAIZHANG_EMAIL_FROM", "taizhang@localhost")
 WEBHOOK_PRIVATE = environment.is_on("TAIZHANG_WEBHOOK_PRIVATE")  # Whether webhooks may point into the private network.
 

@@ -11,6 +11,7 @@ without `seen`, such as a job, is never refused.
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
+from typing import Any
 from uuid import UUID
 
 from django.db import connection
@@ -87,5 +88,5 @@ def describing_unseen() -> Iterator[None]:
         raise describe(unseen) from None
 
 
-def _list_parameters(keys: Collection[UUID], by: Actor) -> list[object]:
+def _list_parameters(keys: Collection[UUID], by: Actor) -> list[Any]:
     return [uuid_array(list(keys)), by.seen, by.person_id, list(HARMLESS_VERBS)] * 2

@@ -8,12 +8,13 @@ from typing import Any, cast
 from django.apps import apps
 from django.db import IntegrityError, connection, models, transaction
 from django.db.models.expressions import RawSQL
+from django.utils.timezone import localdate
 from psycopg import sql
 
 from taizhang.core.cache_states import LOOKS
 from taizhang.core.models import AppendOnly, AuditEntry, AuditSubject
 from taizhang.core.undo.row_log import Changes, read_stored_rows
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, name_with_address
 
 Keys = defaultdict[type[models.Model], set[str]]
 
@@ -102,7 +103,11 @@ def refuse_later_acts(act: AuditEntry, verbs: Collection[str]) -> None:
 
 
 def _name_act(act: AuditEntry) -> str:
-    return f"{act.subject_label or act.actor_name}（{act.actor_name}，{act.at:%Y-%m-%d}）"
+    """Name an audit entry, with a link to the history of its subject, from which that can be opened."""
+    name = f"{act.subject_label or act.actor_name}（{act.actor_name}，{localdate(act.at)}）"
+    if act.subject_id is None:
+        return name
+    return name_with_address(name, f"/history/?subject={act.subject_id}&kind={act.subject_kind}")
 
 
 def _select(keys: Iterable[str]) -> RawSQL:

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.db.models import F, QuerySet
 from django.urls import reverse
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.reviews.resubmissions import Difference, Resubmission
@@ -83,7 +83,7 @@ def _find_resubmission(remittance: Remittance) -> Resubmission | None:
     if earlier is None or earlier.state != State.DECLINED or earlier.decided_on is None:
         return None
     pairs = (
-        Difference(gettext("Amount"), format_yuan(earlier.amount), format_yuan(remittance.amount)),
+        Difference(pgettext("column", "Amount"), format_yuan(earlier.amount), format_yuan(remittance.amount)),
         Difference(gettext("Date"), format_day(earlier.sent_on), format_day(remittance.sent_on)),
     )
     changes = [pair for pair in pairs if pair.before != pair.after]

@@ -1,7 +1,7 @@
 """Recognise the browsers in which a user has signed in, so that strangers' failed attempts do not lock them out."""
 
 from datetime import timedelta
-from ipaddress import ip_address, ip_network
+from ipaddress import IPv4Address, ip_address, ip_network
 
 from allauth.account.adapter import get_adapter
 from django.conf import settings
@@ -22,7 +22,7 @@ def find_source(request: HttpRequest, username: str) -> str | None:
     if hash_name(username) in _read_names(request):
         return None
     address = ip_address(get_adapter().get_client_ip(request))
-    if address.version == 4:
+    if isinstance(address, IPv4Address):
         return str(address)
     return str(address.ipv4_mapped or ip_network((address, IPV6_PREFIX), strict=False))
 

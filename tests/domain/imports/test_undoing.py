@@ -117,7 +117,7 @@ def test_an_import_on_which_something_was_built_stays_and_after_thirty_days_noth
     update_person(person=newcomer, changes={"job": "退休"}, because="更正", by=SEED)
     with refused("undo.built-on") as refusal:
         undo_import(run=done, by=SEED)
-    assert newcomer.name in str(refusal.value)
+    assert newcomer.name in str(refusal.value) and f"/history/?subject={newcomer.pk}" in str(refusal.value)
     assert Person.objects.filter(born_on=BORN).count() == 2
 
     assert id_number(1, BORN) not in str(ImportUndo.objects.get().changes)

@@ -105,7 +105,7 @@ def find_key(secret: str, *, on: date) -> Key | None:
     if key is None:
         return None
     key.account.key = key
-    key.account.cache_states = key.cache_states  # The API tells its caller this version of the data.
+    vars(key.account)["cache_states"] = vars(key)["cache_states"]  # The API tells its caller this version of the data.
     if key.opens(on) and key.account.is_active and key.last_used_on != on:
         Key.objects.filter(pk=key.pk).update(last_used_on=on)
     return key

@@ -108,7 +108,9 @@ def _apply_shares(scheme: Scheme, marks: MarkArray, grade: GradeArray) -> None:
             indexes = np.flatnonzero(grade == band_index)
             limit = len(marks) * band.share[0] // band.share[1]
             if len(indexes) > limit:
-                grade[indexes[marks[indexes] <= marks[indexes[limit]]]] += 1
+                graded = marks[indexes]
+                is_lowered = graded <= graded[limit]
+                grade[indexes[is_lowered]] += 1
 
 
 def _ranks(marks: MarkArray) -> OrderArray:

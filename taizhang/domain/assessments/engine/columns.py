@@ -257,7 +257,8 @@ def _mark_lookup() -> WeightSums:
     """
     due, met = np.divmod(np.arange(1 << 2 * WEIGHT_BITS, dtype=np.int64), 1 << WEIGHT_BITS)
     divisor = np.where(due > 0, due, 1)
-    return np.where(due > 0, np.minimum(FULL, (2 * FULL * met + divisor) // (2 * divisor)), 0).astype(np.uint32)
+    rounded = (2 * FULL * met + divisor) // (2 * divisor)
+    return np.where(due > 0, np.minimum(FULL, rounded), 0).astype(np.uint32)
 
 
 @dataclass(frozen=True, slots=True, eq=False)
