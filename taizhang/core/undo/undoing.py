@@ -107,7 +107,7 @@ def _name_act(act: AuditEntry) -> str:
     name = f"{act.subject_label or act.actor_name}（{act.actor_name}，{localdate(act.at)}）"
     if act.subject_id is None:
         return name
-    return name_with_address(name, f"/history/?subject={act.subject_id}&kind={act.subject_kind}")
+    return name_with_address(name, f"/history/?subject={act.subject_id}")
 
 
 def _select(keys: Iterable[str]) -> RawSQL:

@@ -16,7 +16,8 @@ from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.history.entries import HistoryEvent, build_history_page
 from taizhang.web.history.registers import EntryFormatter
-from taizhang.web.history.subjects import ENTRY, filter_by_subject, find_subject
+from taizhang.web.history.sealed import ENTRY
+from taizhang.web.history.subjects import filter_by_subject, find_subject
 from taizhang.web.registers.lookups import log_sealed_views
 from taizhang.web.ui.pages import PageRequest
 

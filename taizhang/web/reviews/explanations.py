@@ -11,7 +11,7 @@ from uuid import UUID
 from django.contrib.postgres.aggregates import ArrayAgg
 from django.db.models import Min, QuerySet
 from django.urls import reverse
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.givers import find_waiver_obstacles
@@ -78,5 +78,5 @@ def _find_resubmission(duty_ids: Sequence[UUID], words: str) -> Resubmission | N
     earlier = Explanation.objects.filter(duty__in=duty_ids, noted=False).exclude(answer="").last()
     if earlier is None or earlier.answered_at is None:
         return None
-    changes = [Difference(gettext("Explanation"), earlier.words, words)] if earlier.words != words else []
+    changes = [Difference(pgettext("duty", "Explanation"), earlier.words, words)] if earlier.words != words else []
     return Resubmission(earlier.answer, earlier.answered_by_name, earlier.answered_at, changes)

@@ -268,4 +268,4 @@ def sum_subtrees(facts: FactTable, scores: Scores) -> Rollup:
 
 def _sum_below(facts: FactTable, values: IntArray) -> IntArray:
     sums = np.concatenate([np.zeros(1, np.int64), np.cumsum(values)])
-    return sums[facts.ends] - sums[:-1]  # type: ignore[no-any-return]
+    return sums[facts.ends] - sums[:-1]
