@@ -32,7 +32,7 @@ UNION SELECT further.subject_id FROM audit_auditsubject further JOIN audit_audit
 WHERE further.subject_id = ANY(%s::uuid[]) AND {_IS_UNSEEN}
 """  # noqa: S608  # constants
 
-Describe = Callable[["Unseen"], Refused]
+Describe = Callable[[Refused], Refused]
 
 _describe: ContextVar[Describe | None] = ContextVar("who describes unseen changes", default=None)
 
@@ -68,7 +68,7 @@ def find_unseen(keys: Collection[UUID], by: Actor) -> set[UUID]:
 
 @contextmanager
 def describe_unseen_with(describe: Describe) -> Iterator[None]:
-    """Let `describe` replace each `Unseen` of the block by a refusal that tells its reader what has changed."""
+    """Let `describe` replace each refusal of the block by one that tells its reader what others have changed."""
     token = _describe.set(describe)
     try:
         yield
@@ -76,16 +76,21 @@ def describe_unseen_with(describe: Describe) -> Iterator[None]:
         _describe.reset(token)
 
 
+def describe_refusal(refusal: Refused) -> Refused:
+    """Return a refusal that also tells what others have changed, or `refusal` itself if there is nothing to tell."""
+    describe = _describe.get()
+    return describe(refusal) if describe and type(refusal) in (Refused, Unseen) else refusal
+
+
 @contextmanager
 def describing_unseen() -> Iterator[None]:
-    """Have an `Unseen` of the block described. The block must have rolled back its transaction by then."""
+    """Have a refusal of the block described. The block must have rolled back its transaction by then."""
     try:
         yield
-    except Unseen as unseen:
-        describe = _describe.get()
-        if describe is None:
+    except Refused as refusal:
+        if (described := describe_refusal(refusal)) is refusal:
             raise
-        raise describe(unseen) from None
+        raise described from None
 
 
 def _list_parameters(keys: Collection[UUID], by: Actor) -> list[Any]:

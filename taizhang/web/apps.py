@@ -1,7 +1,9 @@
 """The web layer as a Django app: it has templates, static files and the layout's messages."""
 
 from django.apps import AppConfig
+from django.db.models import fields as model_fields
 from django.utils.module_loading import autodiscover_modules
+from django.utils.translation import gettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 
@@ -19,6 +21,7 @@ class WebConfig(AppConfig):
         from taizhang.web.ui.readers import register_readers
 
         register_readers()
+        model_fields.BLANK_CHOICE_LABEL = gettext_lazy("Choose…")  # Django's own label has no Chinese.
 
     def provide_archive_parts(self) -> None:
         """Add the workbooks of registers to the archive of a year."""

@@ -39,7 +39,7 @@ class _Undoing:
             self.removed[apps.get_model(label)] |= set(model_changes["added"])
         obstacles = list(dict.fromkeys(self._find_obstacles()))
         if obstacles:
-            raise _built_on_error(obstacles)
+            raise build_built_on_error(obstacles)
         for model, keys in self.removed.items():
             _delete(model, keys)
         for label, model_changes in self.changes.items():
@@ -91,7 +91,7 @@ def undo_changes(changes: Changes, since: int) -> None:
             with connection.cursor() as cursor:
                 cursor.execute("SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL DEFERRED")
     except IntegrityError as error:
-        raise _built_on_error([]) from error
+        raise build_built_on_error([]) from error
 
 
 def refuse_later_acts(act: AuditEntry, verbs: Collection[str]) -> None:
@@ -99,7 +99,7 @@ def refuse_later_acts(act: AuditEntry, verbs: Collection[str]) -> None:
     subjects = AuditSubject.objects.filter(entry=act.number).values("subject_id")
     later = AuditEntry.objects.filter(number__gt=act.number, verb__in=verbs, subject_id__in=subjects)
     if named := [_name_act(entry) for entry in later[:MOST_NAMED]]:
-        raise _built_on_error(named)
+        raise build_built_on_error(named)
 
 
 def _name_act(act: AuditEntry) -> str:
@@ -152,7 +152,8 @@ def _name_rows(keys: set[str], since: int, *, acts_only: bool = False) -> list[s
     return names or ([] if acts_only else [str(len(keys))])
 
 
-def _built_on_error(named: list[str]) -> Refused:
+def build_built_on_error(named: list[str]) -> Refused:
+    """Build the refusal of an undo on which the things `named` are built."""
     return Refused(
         N_("This can no longer be undone, as later entries build on it: {things}."),
         N_("Undo or delete those first, or correct single rows on their pages."),

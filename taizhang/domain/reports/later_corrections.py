@@ -1,10 +1,11 @@
-"""Find the corrections of results that a document about them lacks: those made after its signing, and those to come."""
+"""Find the corrections of results that a document about them lacks: those since its numbers, and those to come."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 
 from taizhang.core.doubts import Doubt
+from taizhang.core.models import AuditEntry
 from taizhang.domain.assessments.announcements import list_announced
 from taizhang.domain.assessments.models import Assessment, Stage
 from taizhang.domain.assessments.outdated import find_example, find_proposed_corrections
@@ -12,14 +13,15 @@ from taizhang.domain.assessments.rules import name_assessment
 from taizhang.domain.assessments.scores import compare_revisions, list_coming_changes
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.models import Report
-from taizhang.domain.reports.states import ReportMove
-from taizhang.kernel.errors import N_
+from taizhang.kernel.errors import N_, name_with_address
 from taizhang.kernel.periods import Period
+
+COUNTING_VERBS = ("reports.draft", "reports.renew")
 
 
 @dataclass(frozen=True, slots=True)
 class LaterCorrection:
-    """How many results of an assessment changed after a report was signed, and when the last one did."""
+    """How many results of an assessment changed after a report took its numbers, and when the last one did."""
 
     assessment: Assessment
     count: int
@@ -27,17 +29,17 @@ class LaterCorrection:
 
 
 def list_later_corrections(report: Report, on: date) -> Iterator[LaterCorrection]:
-    """Yield each assessment of a signed report's period whose results were corrected after the signing.
+    """Yield each assessment of a report's period whose results were corrected after the report took its numbers.
 
     Only changed scores or grades at or below the report's office count.
     """
-    signing = report.steps.filter(move=ReportMove.SIGN).last()
-    if signing is None:
+    counting = AuditEntry.objects.about(report.pk).filter(verb__in=COUNTING_VERBS).last()
+    if counting is None:
         return
     period = Period.parse(report.period)
     place = find_nearest_place(report.organization_id, min(period.last, on))
     for assessment in list_announced(place, period, on):
-        later = assessment.overrides.filter(confirmed_at__gt=signing.at)
+        later = assessment.overrides.filter(confirmed_at__gt=counting.at)
         moments = {row.revision: row.confirmed_at for row in later if row.revision and row.confirmed_at}
         if not moments:
             continue
@@ -76,12 +78,12 @@ def find_result_doubts(report: Report, on: date) -> Iterator[Doubt]:
             N_("Correct {results} first, and then update the document."),
             code="reports.results-outdated",
             period=period,
-            results=f"{name_assessment(assessment)} (/scores/assessments/{assessment.pk}/)",
+            results=name_with_address(name_assessment(assessment), f"/scores/assessments/{assessment.pk}/"),
         )
     for correction in list_later_corrections(report, on):
         yield Doubt(
-            N_("{count} results of {period} were corrected after this document was signed."),
-            N_("Withdraw it, and write a correction."),
+            N_("{count} results of {period} were corrected after this document took its numbers."),
+            N_("Withdraw it, and write a correction.") if report.signed else N_("Recalculate its numbers first."),
             code="reports.results-corrected",
             period=period,
             count=correction.count,

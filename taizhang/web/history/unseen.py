@@ -3,13 +3,14 @@
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
-from typing import cast
+from typing import Any, cast
 from uuid import UUID
 
 from django.http import HttpRequest, HttpResponseBase
 from django.utils.text import Truncator
 from django.utils.translation import gettext
 
+from taizhang.core.actor import Actor
 from taizhang.core.language import join_sentences
 from taizhang.core.unseen import HARMLESS_VERBS, Unseen, describe_unseen_with, find_unseen
 from taizhang.domain.registers.models import Entry
@@ -41,24 +42,40 @@ def describe_unseen_changes(get_response: View) -> View:
     return respond
 
 
-def _describe(request: PageRequest, unseen: Unseen) -> Refused:
-    """Build a refusal that lists the unseen changes, as far as the user may read them in a history."""
-    request.knows_changes = True
-    keys = sorted(find_unseen(unseen.keys, unseen.by))[:MOST_SUBJECTS]
-    events = [event for key in keys for event in _list_events(request, key, unseen)]
+def _describe(request: PageRequest, refusal: Refused) -> Refused:
+    """Build a refusal that lists the unseen changes, as far as the user may read them in a history.
+
+    Another rule often refuses first, because the subject is in a new state. The changes of the rows that the address
+    names then explain why.
+    """
+    if isinstance(refusal, Unseen):
+        request.knows_changes = True
+        keys, by = refusal.keys, refusal.by
+    elif hasattr(request, "by") and request.resolver_match and not request.knows_changes:
+        keys, by = [key for key in request.resolver_match.kwargs.values() if isinstance(key, UUID)], request.by
+    else:
+        return refusal
+    changed = sorted(find_unseen(keys, by))[:MOST_SUBJECTS]
+    events = [event for key in changed for event in _list_events(request, key, by)]
     if not events:
-        return unseen
+        return refusal
+    request.knows_changes = True
     latest = sorted(events, key=lambda event: event.at)[-MOST_EVENTS:]
+    values: dict[str, Any] = {
+        "names": list(dict.fromkeys(event.by for event in events)),
+        "changes": join_sentences(*dict.fromkeys(map(_write_event, latest))),
+        "cause": gettext(refusal.remedy) if isinstance(refusal, Unseen) else refusal.sentence(gettext),
+        "citation": "",  # The cause has it.
+    }
     return Refused(
         N_("{names} changed this after you opened it, so nothing was saved. {changes}"),
-        unseen.remedy,
-        code=unseen.code,
-        names=list(dict.fromkeys(event.by for event in events)),
-        changes=join_sentences(*dict.fromkeys(map(_write_event, latest))),
+        "{cause}",
+        code=refusal.code,
+        **refusal.values | values,
     )
 
 
-def _list_events(request: PageRequest, key: UUID, unseen: Unseen) -> Iterator[HistoryEvent]:
+def _list_events(request: PageRequest, key: UUID, by: Actor) -> Iterator[HistoryEvent]:
     """Yield the unseen events in the history of a row, or none if the user may not read that history."""
     with suppress(Refused):
         subject = find_subject(request, key)
@@ -68,7 +85,7 @@ def _list_events(request: PageRequest, key: UUID, unseen: Unseen) -> Iterator[Hi
             entry = Entry.objects.select_related("register").get(pk=subject.key)
             formatter = EntryFormatter(request, entry, rows, detailed=True)
             log_sealed_views(request, [entry])
-        later = rows.filter(number__gt=unseen.by.seen).exclude(actor_id=unseen.by.person_id)
+        later = rows.filter(number__gt=by.seen).exclude(actor_id=by.person_id)
         changes = later.exclude(verb__in=HARMLESS_VERBS)
         yield from build_history_page(request, changes, detailed=subject.detailed, formatter=formatter).events
 

@@ -132,6 +132,7 @@ SCRIPT_MODULES = {
     "[data-letters-choice]": "js/letters.js",
     "[data-chart]": "js/chart.js",
     "form[data-draft-key]": "js/autosave.js",
+    "[data-typed-for]": "js/typed.js",
     "[data-pack-draft]": "js/pack-draft.js",
     "[data-baseline]": "js/baseline.js",
     "[data-roll]": "js/attendance.js",

@@ -33,7 +33,7 @@ class PageRequest(HttpRequest):
     counts_note: str  # Exists only if the page shows stale counts. See `recent_counts`.
     ignores_locks: bool  # Exists only if the URL asks to include what was entered after a lock.
     lock_note: str  # Exists only if the page shows a locked period with later corrections.
-    knows_changes: bool  # Exists only if an action was refused, and the user is told what had changed.
+    knows_changes: bool  # True if a form was refused, and the user is told what others had changed.
     decides: bool  # Exists only in the API: whether the request must name the version that its caller has read.
     doubts: list[Doubt]  # Exists only if the action of an API request has reported doubts.
     if TYPE_CHECKING:

@@ -44,6 +44,7 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.cache import Sources, cached, cached_as, request_cache
 from taizhang.core.language import join_sentences
 from taizhang.core.statements import bind_text, prepare, prepare_all
+from taizhang.core.unseen import describe_refusal
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.past_scopes import covered, covered_condition
@@ -99,6 +100,7 @@ def prepare_request(request: HttpRequest, gate: Gate) -> PageRequest:
     ready.permission = gate.permission
     ready.no_store = False
     ready.looked_at = set()
+    ready.knows_changes = False
     account = signed_in_account(request)
     if account is not None:
         ready.account = account
@@ -180,7 +182,7 @@ def page[**P](
                 if not public:  # A public form, such as signing in, belongs to no item of the to-do page.
                     response = lead_onward(request, response)
             except Refused as refusal:
-                response = refusal_response(request, refusal)
+                response = refusal_response(request, describe_refusal(refusal))
             if not public:
                 limit_caching(request, response)
             return response

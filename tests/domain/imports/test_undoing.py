@@ -5,6 +5,7 @@ from datetime import date, timedelta
 import pytest
 from django.db import connection
 
+from taizhang.core.actor import Actor
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import can_undo, undo_import
@@ -16,6 +17,7 @@ from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import ImportUndo, Organization, Person
 from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.kernel.ids import uuid7
 from tests.domain.imports.offering import BORN, divisions, member, offer, sheet, workbook
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import SEED, id_number
@@ -109,6 +111,24 @@ def test_a_preview_leaves_nothing_and_what_it_accepts_is_written_and_can_be_undo
 
     assert undo_import(run=done, by=SEED).state == ImportState.UNDONE
     assert read_all_rows() == before
+
+
+def test_a_later_import_of_the_same_member_holds_the_first_and_overtakes_a_colleagues_preview():
+    first = apply_in_transaction(run=offer(workbook(member(1, job="司机"))).run, **GIVEN)
+    previewed = offer(workbook(member(1, job="厨师"))).run
+    colleague = Actor("王辉", SEED.at + timedelta(minutes=1), uuid7())
+    second = apply_in_transaction(run=offer(workbook(member(1, job="网格长"))).run, **GIVEN | {"by": colleague})
+    with refused("imports.overtaken") as refusal:
+        apply_in_transaction(run=previewed, **GIVEN)
+    assert "王辉" in str(refusal.value)
+    with refused("undo.built-on") as refusal:
+        undo_import(run=first, by=SEED)
+    assert f"/imports/{second.pk}/" in str(refusal.value)
+
+    undo_import(run=second, by=colleague)
+    assert Person.objects.get(born_on=BORN).job == "司机"
+    undo_import(run=first, by=SEED)
+    assert not Person.objects.filter(born_on=BORN).exists()
 
 
 def test_an_import_on_which_something_was_built_stays_and_after_thirty_days_nothing_is_kept():

@@ -8,7 +8,7 @@ from lxml import html
 
 from taizhang.core.actions import Note, action, last_entry_number, note
 from taizhang.core.unseen import Unseen
-from taizhang.domain.records.actions.records import revise_record
+from taizhang.domain.records.actions.records import revise_record, withdraw_record
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
@@ -81,6 +81,18 @@ def test_an_open_page_decides_nothing_on_a_revised_record_and_tells_what_changed
     assert cast.secretary.person.name in message and "会议室 → 二楼活动室" in message and REASON in message
     office.post(f"{page}{answer}/", read_form(refused, f"{page}approval/") | {"because": REASON})
     assert read_state(record) == state
+
+
+def test_a_refusal_for_a_new_state_also_names_the_colleague_and_marks_the_input_of_the_typed_text(cast):
+    record = gathering(cast)
+    office = browser_of(cast.street_officer)
+    page = f"/reviews/{record.submission_id}/"
+    form = read_form(office.get(page), f"{page}approval/") | {"because": REASON}
+    withdraw_record(activity=record, by=actor(cast.secretary))
+
+    refused = office.post(f"{page}return/", form, headers={"Referer": "/inbox/"}, follow=True)
+    assert cast.secretary.person.name in read_messages(refused)
+    assert html.fromstring(refused.text).xpath("//@data-typed-for") == [f"{page}return/ because"]
 
 
 def test_a_batch_skips_and_names_the_revised_record_although_a_colleague_approved_another(cast):

@@ -14,7 +14,13 @@ from taizhang.domain.assessments.outdated import find_outdated_assessments
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
-from taizhang.domain.reports.actions.reports import approve_report, draft_report, issue_report, sign_report
+from taizhang.domain.reports.actions.reports import (
+    approve_report,
+    draft_report,
+    issue_report,
+    refresh_numbers,
+    sign_report,
+)
 from taizhang.domain.reports.later_corrections import find_result_doubts
 from taizhang.kernel.periods import Period
 from tests.support.factories import duties
@@ -90,3 +96,16 @@ def test_a_circular_of_outdated_results_is_signed_and_issued_only_after_a_questi
         issue_report(report=report, audience=Audience(), by=on(town.district_officer, 20))
     assert [doubt.code for doubt in doubts] == ["reports.results-corrected"]
     assert AWAITING not in office.get(report.get_absolute_url()).text
+
+
+def test_a_draft_from_before_the_correction_is_asked_about_until_it_is_recalculated(town, quarter):
+    assessment, record = quarter
+    colleague = grant(role=Role.DISTRICT_OFFICE, over=town.district).person.account
+    report = draft_report(kind="assessment-circular", office=town.district, period=Q2, by=on(colleague, 17))
+    approve_records(submission_ids=[record.submission_id], by=on(town.street_officer, 18))
+    entry = OverrideEntry(Deviation.DECISIONS, WHY)
+    proposal = propose_override(assessment=assessment, entry=entry, by=on(town.district_officer, 19))
+    confirm_override(override=proposal, by=on(colleague, 19))
+    by = on(colleague, 20)
+    assert [doubt.code for doubt in find_result_doubts(report, by.on)] == ["reports.results-corrected"]
+    assert not list(find_result_doubts(refresh_numbers(report=report, by=by), by.on))

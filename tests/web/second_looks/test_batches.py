@@ -188,12 +188,12 @@ def test_a_verdict_on_a_published_quarter_leads_to_its_correction_which_the_circ
     assert "有待更正" in page.text_content()
     assert [button.text_content().strip() for button in page.find_class("tz-button-primary")] == ["查看并更正"]
 
-    assert "本文签发后" not in office.get(report.get_absolute_url()).text
+    assert "本文数据统计后" not in office.get(report.get_absolute_url()).text
     office.post(reverse("scores:proposing", args=[assessment.pk]), {"kind": "decisions", "because": "补报属实"})
     confirm_override(override=Override.objects.get(), by=now(county.colleague))
     assert "有待更正" not in office.get(address).text
     assert float(shown(assessment.results.filter(organization=county.first).latest("revision").units)) == late
-    assert "本文签发后" in office.get(report.get_absolute_url()).text
+    assert "本文数据统计后" in office.get(report.get_absolute_url()).text
     withdrawal = colleague.post(f"/samples/verdicts/{QuarterLook.objects.first().pk}/withdrawal/", follow=True)
     assert "请先重新作出" in withdrawal.text and f'href="{address}?changes=1"' not in withdrawal.text
     assert f'href="{address}?changes=1"' in answer(office, open_panel(office)[0], "on_time").text

@@ -1,13 +1,15 @@
 """Preview, apply and cancel imports, and report how far each has come."""
 
 import logging
+from collections.abc import Collection
 from contextlib import nullcontext
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 from threading import Thread
 from typing import IO, Any, TypedDict, Unpack
+from uuid import UUID
 
 from django.db import connection, transaction
 from django.db.models import Q
@@ -17,7 +19,9 @@ from django.utils.translation import gettext
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
+from taizhang.core.models import AuditEntry
 from taizhang.core.undo.row_log import log_rows
+from taizhang.core.unseen import HARMLESS_VERBS, find_unseen
 from taizhang.domain.imports.answer_memory import AnswerMemory, list_lasting_corrections
 from taizhang.domain.imports.answers import clean_answers, has_corrections, refuse_unfit
 from taizhang.domain.imports.cells import ImportScope
@@ -389,6 +393,8 @@ def _write_import(
         tried.append(examination)
     if findings.is_blocked:
         raise _overtaken_error(findings) if tried is None else RollBackImport
+    if tried is None:
+        _refuse_unseen_changes(run, written.summary.about, by)
     answers = {**run.answers, **list_lasting_corrections(findings.views, run.answers)}
     answers |= list_decisions(examination.dropped_values, run.answers)
     # This question quotes cells that are not imported, so it must not outlast the file.
@@ -404,6 +410,20 @@ def _write_import(
     details = {"kind": run.kind, "sha256": run.sha256, **written.counts, **written.summary.details}
     details |= {"left_out": findings.left_out} if findings.left_out else {}
     note(Note(verb="imports.apply", subject=run, by=by, details=details, subjects=written.summary.about))
+
+
+def _refuse_unseen_changes(run: ImportRun, keys: Collection[UUID], by: Actor) -> None:
+    """Refuse a previewed file if somebody else has since changed one of the rows `keys`, which it writes."""
+    earlier = AuditEntry.objects.filter(at__lte=run.offered_at)
+    seen = earlier.values_list("number", flat=True).last() if keys else None
+    if unseen := find_unseen(keys, replace(by, seen=seen)):
+        later = AuditEntry.objects.involving(min(unseen)).exclude(actor_id=by.person_id)
+        raise Refused(
+            N_("After the preview, {name} changed something that this file changes too."),
+            N_("Nothing was imported. Upload the file again to see all the problems."),
+            code="imports.overtaken",
+            name=later.exclude(verb__in=HARMLESS_VERBS).latest("number").actor_name,
+        )
 
 
 def _overtaken_error(findings: Findings) -> Refused:

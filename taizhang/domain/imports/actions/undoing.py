@@ -8,12 +8,12 @@ from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.core.retention import find_retention_rule
 from taizhang.core.undo.row_log import Changes
-from taizhang.core.undo.undoing import refuse_later_acts, undo_changes
+from taizhang.core.undo.undoing import build_built_on_error, refuse_later_acts, undo_changes
 from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, ImportUndo, Membership, Person
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.signals import ending_changed, import_followers_wanted, import_undoing, import_undone
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, name_with_address
 
 
 def can_undo(run: ImportRun, at: datetime) -> bool:
@@ -70,10 +70,27 @@ def _restore_rows(run: ImportRun, changes: Changes, by: Actor) -> None:
         kind.undo(changes, by)
         return
     applied = AuditEntry.objects.about(run.pk).filter(verb="imports.apply").latest("number")
+    _refuse_later_imports(applied, changes)
     refuse_later_acts(applied, kind.built_on_by)
     import_undoing.send(sender=ImportRun, changes=changes, by=by)
     undo_changes(changes, applied.number)
     _announce_undone_endings(changes, by)
+
+
+def _refuse_later_imports(applied: AuditEntry, changes: Changes) -> None:
+    """Refuse if a later import, which is not undone, has changed or deleted a row that `changes` added or changed."""
+    keys = _list_keys(changes, "added", "changed")
+    later_ids = AuditEntry.objects.filter(verb=applied.verb, number__gt=applied.number).values("subject_id")
+    kinds = [code for code, kind in IMPORT_KINDS.items() if not kind.undo]
+    later = ImportUndo.objects.filter(run__in=later_ids, run__kind__in=kinds).select_related("run")
+    for undo in later.order_by("-run__ended_at").iterator(chunk_size=1):
+        if not keys.isdisjoint(_list_keys(undo.changes, "changed", "deleted")):
+            name = f"{undo.run.title}（{undo.run.offered_by_name}）"
+            raise build_built_on_error([name_with_address(name, f"/imports/{undo.run_id}/")])
+
+
+def _list_keys(changes: Changes, *parts: str) -> set[str]:
+    return {key for of_model in changes.values() for part, keys in of_model.items() if part in parts for key in keys}
 
 
 def _announce_undone_endings(changes: Changes, by: Actor) -> None:

@@ -96,4 +96,5 @@ def _describe_open(on: date, findings: list[OpenFinding]) -> Iterator[ToDo]:
         }
         if finding.because:
             note = gettext("Sent back: %(because)s") % {"because": shorten_reason(finding.because)}
-        yield ToDo(finding.words, note, url, "flag", pgettext("inbox", "Correct"), due_on=due_on)
+        action = pgettext("inbox", "Correct")
+        yield ToDo(finding.words, note, url, "flag", action, due_on=due_on, urgent=bool(finding.because))

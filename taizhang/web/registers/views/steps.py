@@ -51,6 +51,8 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
         try:
             taken = record_steps(entry=entry, steps=form.read_steps(), values=form.changes, by=request.by)
         except Refused as refused:
+            if request.knows_changes and step not in state.next_steps:
+                raise  # A colleague has taken the step, so its form is of no more use.
             form.show_refusal(refused)
         else:
             saving.announce(describe_outcome(request, entry, taken))

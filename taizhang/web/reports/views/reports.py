@@ -234,7 +234,7 @@ def _find_corrections(request: PageRequest, report: Report, numbers: list[Any]) 
     """Build the template context about corrections to a report.
 
     For a recalled report this is its replacement. For any other, it is the assessment results that await a correction,
-    or were corrected after signing.
+    or were corrected since it took its numbers.
     """
     if report.state == ReportState.RECALLED:
         return {"successor": visible_reports(request).filter(corrects=report).first()}
