@@ -287,8 +287,8 @@ def election(town):
         lambda **_values: meeting.submit(),
         partial(return_election, election=meeting.election),
         typed="当选",
-        change=lambda **_values: meeting.assign().submit(),
-        changed="分工",
+        change=lambda **_values: meeting.assign(list(meeting.now.elected)[1]).submit(),
+        changed="书记 → 委员",
     )
 
 

@@ -1,6 +1,6 @@
 """Submitted election results, as decisions on the to-do page of the office above."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
 
@@ -13,7 +13,8 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import REVIEW_REASON
 from taizhang.core.unseen import HARMLESS_VERBS
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.reviews.resubmissions import Difference, Resubmission, find_last_return
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.choices import ElectionStage
@@ -27,6 +28,8 @@ from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, 
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
+
+ASSIGNING = "elections.assign-posts"
 
 
 def register_results() -> None:
@@ -82,10 +85,20 @@ def _find_resubmission(election: Any) -> Resubmission | None:
     entries = AuditEntry.objects.about(election.pk)
     last_return = entries.filter(verb="elections.return").values_list("number", flat=True).last()
     later = entries.filter(number__gt=last_return) if last_return else entries.filter(at__gt=step.at)
-    steps = later.exclude(verb__in=(*HARMLESS_VERBS, "elections.submit", "elections.withdraw"))
+    steps = later.exclude(verb__in=(*HARMLESS_VERBS, "elections.submit", "elections.withdraw", ASSIGNING))
     changes = [Difference(entry.actor_name, "", get_verb_label(entry.verb)) for entry in steps]
+    if earlier := entries.filter(verb=ASSIGNING).exclude(pk__in=later).last():
+        changes += _compare_posts(earlier.details.get("posts", {}), election.posts or {})
     # Files are added by submitting, so without a step it is not certain that nothing has changed.
     return Resubmission(step.because, step.by_name, step.at, changes or None)
+
+
+def _compare_posts(before: Mapping[str, str], after: Mapping[str, str]) -> Iterator[Difference]:
+    """Yield the change of each person whose post differs. Both mappings lead from a person's ID to a kind of post."""
+    changed = [key for key in before | after if before.get(key) != after.get(key)]
+    for key, name in Person.objects.filter(pk__in=changed).values_list("pk", "name"):
+        kinds = before.get(str(key)), after.get(str(key))
+        yield Difference(name, *(str(PostKind(kind).label) if kind else "" for kind in kinds))
 
 
 def _select_submitted(decider: Decider) -> QuerySet[Any, Any]:

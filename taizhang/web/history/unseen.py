@@ -56,7 +56,7 @@ def _describe(request: PageRequest, refusal: Refused) -> Refused:
     else:
         return refusal
     changed = sorted(find_unseen(keys, by))[:MOST_SUBJECTS]
-    events = [event for key in changed for event in _list_events(request, key, by)]
+    events = [event for key in changed for event in _list_events(request, key, by)][::-1]
     if not events:
         return refusal
     request.knows_changes = True

@@ -26,6 +26,7 @@ from taizhang.domain.reviews.actions.transitions import find_misaddressed
 from taizhang.domain.reviews.models import Submission
 from taizhang.domain.second_looks.batches import has_verdict_on_import
 from taizhang.kernel.workflow import State
+from taizhang.web.additions import is_part_of_matter
 from taizhang.web.ui import clock
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import ASKED, Column, Table
@@ -135,6 +136,7 @@ def _select_reviewable(request: PageRequest, office_id: UUID, path: str, came: t
     # An import that is addressed to the district office has one line of its own, until it has a verdict.
     awaits_verdict = Q(is_addressed_to_district(), ~has_verdict_on_import(), import_id__isnull=False)
     rows = find_reviewable_records(request).filter(is_waiting, is_addressed).exclude(awaits_verdict)
+    rows = rows.exclude(is_part_of_matter())
     return rows.exclude(submission__submitted_by_id=request.account.person_id)
 
 

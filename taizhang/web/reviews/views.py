@@ -21,7 +21,7 @@ from taizhang.domain.records.actions.reviews import (
 from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import preview_approvals
-from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.models import Submission, last_return_reason
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import State
 from taizhang.web.records import labels
@@ -140,7 +140,8 @@ def approvals(request: PageRequest) -> HttpResponse:
         return _approve(request, _chosen(request))
     keys = _chosen(request)
     chosen = Activity.objects.filter(submission_id__in=keys).select_related("submission").placed(request.on)
-    records = {activity.submission_id: activity for activity in chosen.order_by("held_on", "id")}
+    with_returns = chosen.annotate(last_return=last_return_reason("submission")).order_by("held_on", "id")
+    records = {activity.submission_id: activity for activity in with_returns}
     summaries = summarize_records(records.values())
     doubtful = {key for key, activity in records.items() if summaries[activity.pk].doubt}
     preview = preview_approvals(keys, request.by, doubtful)

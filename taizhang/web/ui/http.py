@@ -25,6 +25,7 @@ from django.shortcuts import render
 from django.utils.http import content_disposition_header, url_has_allowed_host_and_scheme
 from django.utils.translation import gettext
 
+from taizhang.core.unseen import describe_refusal
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Role
@@ -171,8 +172,8 @@ def _refuse_nul(request: HttpRequest) -> None:
 
 
 def refusal_sentence(refusal: Refused) -> str:
-    """Return a refusal's message in the active language."""
-    return refusal.sentence(gettext)
+    """Return a refusal's message in the active language, with what others have changed since the page was opened."""
+    return describe_refusal(refusal).sentence(gettext)
 
 
 def refusal_status(refusal: Refused) -> int:

@@ -44,7 +44,6 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.cache import Sources, cached, cached_as, request_cache
 from taizhang.core.language import join_sentences
 from taizhang.core.statements import bind_text, prepare, prepare_all
-from taizhang.core.unseen import describe_refusal
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.past_scopes import covered, covered_condition
@@ -182,7 +181,7 @@ def page[**P](
                 if not public:  # A public form, such as signing in, belongs to no item of the to-do page.
                     response = lead_onward(request, response)
             except Refused as refusal:
-                response = refusal_response(request, describe_refusal(refusal))
+                response = refusal_response(request, refusal)
             if not public:
                 limit_caching(request, response)
             return response

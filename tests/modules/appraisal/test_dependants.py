@@ -1,12 +1,15 @@
 """Announced grades change only by a correction, and a branch has one appraisal a year."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
 from django.urls import reverse
 from lxml import html
 
+from taizhang.core.actions import last_entry_number
 from taizhang.core.stored_faults import note_stored_faults
+from taizhang.core.unseen import UNSEEN
 from taizhang.domain.assessments.actions import schemes
 from taizhang.domain.records.actions.exclusions import exclude_records
 from taizhang.domain.records.actions.records import withdraw_record
@@ -52,9 +55,14 @@ def test_announced_grades_hold_their_record_by_every_route_until_they_are_correc
     assert attempt(withdraw_record, activity=sheet.activity, by=actor(secretary)) == ACCEPTED
 
 
-def test_a_withdrawn_record_cannot_bring_a_second_appraisal_back():
+def test_an_old_page_deletes_no_grades_and_a_withdrawn_record_brings_no_second_appraisal_back():
     branches = with_open_sheets()
     town, sheet = branches.town, branches.sheet
+    on_old_page = replace(actor(town.secretary), seen=last_entry_number())
+    sheets.save_sheet(
+        appraisal=sheet, entries={sheet.lines.first().person_id: sheets.LineEntry(grade="basically")}, by=SEED
+    )
+    assert attempt(sheets.discard_appraisal, appraisal=sheet, by=on_old_page) == UNSEEN
     withdraw_record(activity=sheet.activity, by=actor(town.secretary))
     assert attempt(sheets.announce_grades, appraisal=sheet, by=SEED) == "appraisal.gathering"
     announce_another(town)

@@ -156,7 +156,8 @@ def withdraw_scores(*, score_round: ScoreRound, by: Actor) -> None:
             code="member-scores.objected",
         )
     withdraw_notices(kind=Kind.OWN_SCORE_SHOWN, about_ids=[score_round.pk])
-    note(Note("member-scores.withdraw", score_round.organization, by, score_round.organization_id))
+    branch = score_round.organization
+    note(Note("member-scores.withdraw", branch, by, branch.pk, rests_on=[score_round.pk]))
     score_round.delete()
 
 

@@ -168,7 +168,7 @@ def discard_appraisal(*, appraisal: Appraisal, because: str = "", by: Actor) -> 
         )
     elif appraisal.ballot:
         cancel_ballot(ballot=appraisal.ballot, by=by)
-    note(Note("appraisals.discard", appraisal.activity, by))
+    note(Note("appraisals.discard", appraisal.activity, by, rests_on=[appraisal.pk]))
     appraisal.delete()
 
 

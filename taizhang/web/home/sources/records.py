@@ -17,7 +17,7 @@ from taizhang.domain.duties.seals import Seal
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
-from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.additions import Addition, Lookup, Section, ToDo, is_part_of_matter
 from taizhang.web.duties.labels import TO_COMPLETE
 from taizhang.web.duties.remedies import find_remedy
 from taizhang.web.ui.desk import Desk, may_record
@@ -61,7 +61,7 @@ def _select_unfinished(organization_id: UUID) -> QuerySet[Any, Any]:
     is_locked = Exists(years.filter(first_on__lte=OuterRef("held_on"), last_on__gte=OuterRef("held_on")))
     is_unfinished = Q(submission__state=State.RETURNED) | Q(submission__state=State.SUBMITTED, unshown_cause__gt="")
     records = Activity.objects.filter(~is_locked, is_unfinished, organization=organization_id)
-    return records.annotate(because=last_return_reason("submission"))
+    return records.exclude(is_part_of_matter()).annotate(because=last_return_reason("submission"))
 
 
 def _describe(request: PageRequest, record: Unfinished) -> ToDo:
