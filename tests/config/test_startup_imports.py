@@ -84,7 +84,8 @@ def server() -> dict:
 @pytest.fixture(scope="module")
 def command(server) -> dict:
     """A process that imports the files of the hooks by itself, but for their receivers, and in the opposite order."""
-    return start_process(*(name for name in reversed(server["at_end"]) if not name.endswith(("receivers", "waiting"))))
+    receivers = ("receivers", "waiting", "dependants")
+    return start_process(*(name for name in reversed(server["at_end"]) if not name.endswith(receivers)))
 
 
 def test_a_command_begins_with_all_models_and_few_other_modules(server, command):

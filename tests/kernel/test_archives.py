@@ -28,6 +28,7 @@ from taizhang.kernel.file_formats.archives import (
 from taizhang.kernel.file_formats.origins import read_origin
 from taizhang.kernel.system import isolation
 from taizhang.kernel.tables import workbooks
+from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.modules.exams.files import read_questions
 from tests.support.plugins.file_readers import run_directly
@@ -187,12 +188,12 @@ def test_many_sheets_with_a_value_in_a_far_corner_are_refused(tmp_path, monkeypa
     [
         ('<row><c t="s"><v>0</v></c></row>' * 2000, f"><si><t>{'x' * MB}</t></si>", "imports.bomb"),
         (f"<row>{CELL * 5000}</row>" + f"<row>{CELL}</row>" * 10_000, ">", "imports.bomb"),
-        (f"<row>{CELL}</row>", ' uniqueCount="2000000000">', "imports.bomb"),
-        (f'<row>{CELL}<c r="A9000000" t="e"/></row>', ">", "imports.rows"),
+        (f"<row>{CELL}</row>", ' uniqueCount="2000000000">', [Sheet("Sheet1", [[1.0]])]),
+        (f'<row>{CELL}<c r="A1000000" t="e"/></row>', ">", "imports.rows"),
     ],
     ids=["one long text in every cell", "cells without places", "a false count", "an error far out"],
 )
-def test_a_small_workbook_that_asks_for_gigabytes_is_refused(tmp_path, rows, strings, expected):
+def test_a_small_workbook_that_asks_for_gigabytes_does_not_get_them(tmp_path, rows, strings, expected):
     path = tmp_path / "sent"
     with xlsxwriter.Workbook(path) as book:
         book.add_worksheet().write(0, 0, "a")

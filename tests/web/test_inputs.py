@@ -1,6 +1,7 @@
 """Form, API description, action and column keep to the one limit that an input declares."""
 
 import sys
+from annotationlib import Format, get_annotations
 from collections.abc import Callable
 from dataclasses import dataclass, is_dataclass
 from datetime import date
@@ -180,7 +181,7 @@ def find_entries(layer: str) -> set[type]:
     return {
         one
         for one in classes
-        for hint in one.__annotations__.values()
+        for hint in get_annotations(one, format=Format.FORWARDREF).values()
         if any(isinstance(item, Input) for item in getattr(hint, "__metadata__", ()))
         and one.__module__.startswith(f"taizhang.{layer}.")
     }

@@ -150,4 +150,5 @@ def test_a_request_is_not_interrupted_where_a_library_holds_a_lock():
     with pytest.raises(TimeLimitExceeded) as end, time_limit(0):
         for _round in range(10**8):
             gettext("Taizhang")
-    assert extract_tb(end.tb)[-1].filename == __file__
+    here, *deeper = extract_tb(end.tb)  # Python may raise it on entering the function that this frame calls.
+    assert (here.filename, [frame.line for frame in deeper]) in ((__file__, []), (__file__, ["def gettext(message):"]))

@@ -145,7 +145,7 @@ def count_each(querysets: Mapping[str, QuerySet[Any]]) -> dict[str, int]:
 def count_columns(querysets: Mapping[str, QuerySet[Any]]) -> dict[str, Any]:
     """Build a subquery that counts the rows of each queryset."""
     count = Func(F("pk"), function="COUNT", output_field=IntegerField())  # Unlike `Count`, this adds no GROUP BY.
-    return {key: Subquery(rows.order_by().values(count=count)) for key, rows in querysets.items()}
+    return {key: Subquery(rows.order_by().values(count=count)[:1]) for key, rows in querysets.items()}
 
 
 def _find_posts_with_access(on: date) -> QuerySet[Any]:

@@ -11,6 +11,7 @@ _IN_SHEETS = str.maketrans("[]:*?/\\", "［］：＊？／＼")
 _ENDING = re.compile(r"\.[a-zA-Z0-9]{1,5}$")
 _IN_FILES = str.maketrans('<>:"/\\|?*', "＜＞：＂／＼｜？＊")
 _DEVICE = re.compile(r"^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))", re.IGNORECASE)  # Windows reserves these names.
+ASCII = bytes(range(1, 128))
 ENCODINGS = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "gb18030")
 
 
@@ -44,8 +45,9 @@ def detect_encoding(raw: bytes) -> str:
     """Tell UTF-8, UTF-16 and GB 18030, which includes GBK, apart. Bytes that fit none of them count as UTF-8."""
     import chardet
 
-    # Without `max_bytes`, a long file whose Chinese begins late is misread.
-    found = chardet.detect(raw, max_bytes=len(raw) + 1, include_encodings=ENCODINGS, no_match_encoding=None)
+    # chardet gives up on a file whose Chinese begins after 256 kB. Skipping pairs of bytes keeps UTF-16 aligned.
+    rest = raw[(len(raw) - len(raw.lstrip(ASCII))) // 2 * 2 :]
+    found = chardet.detect(rest, include_encodings=ENCODINGS, no_match_encoding=None)
     return found["encoding"] or "utf-8"
 
 

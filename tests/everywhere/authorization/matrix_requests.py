@@ -83,7 +83,10 @@ class Browsers(dict[str, Client]):
         self.accounts = {letter: getattr(there.cast, name) for letter, name in ROLES.items()} | mixed
 
     def __missing__(self, asker: str) -> Client:
-        self[asker] = seen_lately(browser_of(self.accounts[asker]))
+        account = self.accounts[asker]
+        account.password = "usable"  # allauth sends an account without one to the sign-in page.
+        account.save(update_fields=["password"])
+        self[asker] = seen_lately(browser_of(account))
         return self[asker]
 
 

@@ -1,6 +1,6 @@
 """Require that a user finds the work which an event does on their to-do page."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from uuid import UUID
 
@@ -18,8 +18,11 @@ ALL_LINES = slice(0, 10_000)
 
 
 @contextmanager
-def from_to_do_page(user: User, subject: UUID) -> Iterator[User]:
-    """If the block's decision succeeds, its subject must have had one line before, and none afterwards."""
+def from_to_do_page(user: User, *subject: UUID) -> Iterator[User]:
+    """If the block's decision succeeds, its subject must have had one line before, and none afterwards.
+
+    `subject` has the identifiers by which a line may name it.
+    """
     before = count_lines(user, subject)
     yield user
     after = count_lines(user, subject)
@@ -27,13 +30,16 @@ def from_to_do_page(user: User, subject: UUID) -> Iterator[User]:
 
 
 @request_cache()
-def count_lines(user: User, subject: UUID) -> int:
-    """Count the lines of a user's own work that lead to a row, or decide on it."""
+def count_lines(user: User, subject: Collection[UUID]) -> int:
+    """Count the lines of a user's own work that lead to a row, or whose decision covers it."""
     sent = RequestFactory().get("/inbox/")
     sent.user = Account.objects.get(pk=user.account.pk)
     request = prepare_request(sent, Gate())
     count = 0
     for line in split_page(request, read_inbox(request, desks(request)).work, ALL_LINES):
         decision = line.decide(request) if line.decide else None
-        count += str(subject) in f"{line.url} {line.action_url} {line.about} {decision and decision.form}"
+        fields = decision.form.fields if decision and decision.form else None
+        listed = [record.pk for record in fields.context.get("records", ())] if fields else []
+        text = f"{line.url} {line.action_url} {line.about} {listed} {decision and (decision.form, decision.parts)}"
+        count += any(str(key) in text for key in subject)
     return count

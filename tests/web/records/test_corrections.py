@@ -119,7 +119,7 @@ def test_a_returned_request_keeps_what_was_typed_and_its_second_round_moves_only
     assert (count_points(record, member), count_points(record, cast.recorder.person)) == (0, earned)
     assert PointEntry.objects.exclude(reverses=None).count() == 1
     assert Notice.objects.filter(kind=Kind.CORRECTION_ACCEPTED, person=cast.secretary.person).count() == 1
-    assert not Correction.objects.exclude(entry=None).exists()
+    assert not Correction.objects.filter(entry__isnull=False).exists()
     history = read_text(secretary, f"/records/{record.pk}/")
     assert history.index("同意修改") < history.index("请核对签到表")
     assert "按申请修改" in history
@@ -255,7 +255,7 @@ def test_a_file_joins_the_record_on_acceptance_and_that_of_a_returned_request_ex
     for days, names in ((89, ["签到表.txt", "传错了.txt"]), (92, ["签到表.txt"])):
         clear_expired(by=actor(cast.street_officer, AUTUMN + timedelta(days=days)))
         assert [file.name for file in Evidence.objects.all()] == names
-    assert not Correction.objects.exclude(entry=None).exists()
+    assert not Correction.objects.filter(entry__isnull=False).exists()
     assert record.evidence.count() == 1
 
 

@@ -123,8 +123,8 @@ class Job:
         self.key = Entry.objects.get().pk
         self.address = at("entry", self.key)
 
-    def record(self, user, step, on=None):
-        values = {"on": on or django_settings.TODAY, "words": "见档案", **self.invent_values(step)}
+    def record(self, user, step, on=None, words="见档案"):
+        values = {"on": on or django_settings.TODAY, "words": words, **self.invent_values(step)}
         user.send(at("steps", self.key), values, step.code)
 
     def take(self, step, before):
@@ -156,7 +156,7 @@ class Job:
         receiver.open_task(self.address, words).send(at("return", taken.pk), {"because": REASON})
         sender = self.sign_in(self.find_owner(step)).open_task(self.address, "已退回")
         assert REASON in sender.page.text_content()
-        self.record(sender, step)
+        self.record(sender, step, words="已按意见补充")
         self.was_returned = True
 
     def report(self, log, step):

@@ -95,13 +95,13 @@ def test_programs_correct_confirm_and_remove_rows(town, project, colleague):
     (waiting,) = second.get("registers/log-rows/waiting").json()["items"]
     row = f"registers/log-rows/{waiting['id']}"
     once = {"id": new()}
-    assert first.post(f"{row}/confirmation", {"id": new()}).status_code >= 400
-    assert [second.post(f"{row}/confirmation", once).json()["state"] for _ in range(2)] == ["counts", "counts"]
+    assert first.decide(f"{row}/confirmation", {"id": new()}).status_code >= 400
+    assert [second.decide(f"{row}/confirmation", once).json()["state"] for _ in range(2)] == ["counts", "counts"]
     answer = second.post(f"{row}/correction", {"id": new(), "because": "少记", "values": {"amount": 650}}).json()
     listed = [(each["state"], each["values"]["amount"]) for each in first.get(rows).json()["items"]]
     assert listed == [("counts", "600"), ("waiting", "650")]
     row = f"registers/log-rows/{answer['successor']}"
-    first.post(f"{row}/confirmation", {"id": new()})
+    first.decide(f"{row}/confirmation", {"id": new()})
     request = first.post(f"{row}/removal", {"id": new(), "because": "重复"}).json()["successor"]
     assert first.post(f"{row}/removal", {"id": new(), "because": "重复"}).json()["warning_codes"] == ["api.waiting"]
     assert "warnings" not in second.decide(f"registers/log-rows/{request}/confirmation", {"id": new()}).json()

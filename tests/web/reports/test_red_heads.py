@@ -10,6 +10,7 @@ from docx import Document as Word
 from lxml import html
 from pypdfium2 import PdfDocument
 
+from taizhang.core.actions import last_entry_number
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.inspections.findings.actions.escalation import LetterEntry
 from taizhang.domain.inspections.models import Letter
@@ -28,6 +29,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.support.factories import inspections
+from tests.support.factories.orgs import SEED
 from tests.support.factories.reports import JUNE, hand
 from tests.support.scenarios.district import browser_of
 from tests.web.doubts import is_question, read_confirmation
@@ -207,8 +209,9 @@ def test_an_own_template_keeps_its_title_and_the_district_is_asked_for_its_addre
 
 def test_a_stale_page_does_not_overwrite_the_addressing_and_a_bulletin_has_only_copies(town, office):
     report = draft_list(office, 5)
-    post(town.district_officer, report, "addressing", copies_to="区纪委")
-    post(town.district_officer, report, "addressing", copies_to="区委办", version="earlier")
+    seen = last_entry_number()
+    actions.change_addressing(report=report, addressing=Addressing(copies_to="区纪委"), by=SEED)
+    post(town.district_officer, report, "addressing", copies_to="区委办", seen_until=seen)
     assert "只有正式公文" in post(town.district_officer, report, "addressing", addressees="各支部").text
     report = actions.refresh_numbers(report=report, by=hand())
     assert read_addressing(unpack_document(report.content)) == Addressing(copies_to="区纪委")

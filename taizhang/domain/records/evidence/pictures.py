@@ -100,7 +100,7 @@ def _write(image: Image.Image, picture: str, into: Path) -> None:
     bare = image if image.mode == mode else image.convert(mode)
     if (divisor := _find_divisor(bare)) > 1:
         bare = bare.reduce(divisor)
-    bare.info = {}
+    bare.info = {"timestamp": 0}  # Pillow cannot save a WebP that it has opened without this, and never writes it.
     options: dict[str, Any] = {} if picture == "PNG" else {"quality": QUALITY}
     bare.save(into, format=picture, **options)
 

@@ -29,7 +29,7 @@ from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.calculation.gaps import find_last_day, has_overdue
-from taizhang.domain.registers.calculation.lost_meetings import has_lost_meeting
+from taizhang.domain.registers.calculation.lost_meetings import has_lost_meeting, watches_meetings
 from taizhang.domain.registers.calculation.operators import SUMMED_PLACES, round_places
 from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.calculation.step_order import (
@@ -468,12 +468,13 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
     with the values of that day.
     """
     keys = bind_keys([entry.pk for entry in entries])
-    steps, returned, proposals = _load_steps(keys, on)
+    current = [find_readable_definition(register) for register in {entry.register for entry in entries}]
+    steps, returned, proposals = _load_steps(keys, on, with_meetings=any(map(watches_meetings, current)))
     logs: dict[UUID, dict[str, list[LogRow]]] = defaultdict(lambda: defaultdict(list))
     for row in prepare(_select_log_rows, keys, on).fetch():
         logs[row.entry_id][row.log].append(row)
     organization_facts = _load_known(entries, on)
-    calendar = load_working_days(map(find_readable_definition, {entry.register for entry in entries}))
+    calendar = load_working_days(current)
     recalled = [(entry, find_readable_definition(entry.register)) for entry in recall_entries(entries, on)]
     sums = load_sums(recalled, on)
     plans = load_outdated_plans(recalled, on)
@@ -504,13 +505,13 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
 
 
 def _load_steps(
-    keys: Keys, on: date
+    keys: Keys, on: date, *, with_meetings: bool
 ) -> tuple[defaultdict[UUID, list[StepTaken]], defaultdict[UUID, list[StepTaken]], dict[UUID, StepTaken]]:
     """Return the current steps, the sent-back steps and the waiting proposal of entries, each keyed by entry id."""
     steps: defaultdict[UUID, list[StepTaken]] = defaultdict(list)
     returned: defaultdict[UUID, list[StepTaken]] = defaultdict(list)
     proposals: dict[UUID, StepTaken] = {}
-    for step in prepare(_select_steps, keys, on).fetch():
+    for step in prepare(_select_steps, keys, on, with_meetings).fetch():
         # A step that was sent back only after the day `on` was still current on that day.
         if step.returned_at is not None and step.returned_at < end_of_day(on):
             returned[step.entry_id].append(step)
@@ -540,9 +541,10 @@ def _load_parent_kinds(keepers: Collection[UUID], on: date) -> dict[UUID, str]:
     )
 
 
-def _select_steps(keys: Keys, on: date) -> QuerySet[StepTaken]:
+def _select_steps(keys: Keys, on: date, with_meetings: bool) -> QuerySet[StepTaken]:
     rows = StepTaken.objects.active(on) | StepTaken.objects.proposals(on) | StepTaken.objects.returned(on)
-    return rows.filter(entry__in=keys).annotate(has_lost_meeting=has_lost_meeting(on))
+    rows = rows.filter(entry__in=keys)
+    return rows.annotate(has_lost_meeting=has_lost_meeting(on)) if with_meetings else rows
 
 
 def _select_log_rows(keys: Keys, on: date) -> QuerySet[LogRow]:

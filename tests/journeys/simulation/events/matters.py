@@ -63,7 +63,7 @@ def change_amount(district):
     for proposal in StepTaken.objects.proposals().filter(entry=matter.pk):
         assert Entry.objects.get(pk=matter.pk).values == values, "One person has changed a voted amount."
         with must_succeed():
-            district.office(colleague=1).send(f"registers/steps/{proposal.pk}/confirmation")
+            district.office(colleague=1).decide(f"registers/steps/{proposal.pk}/confirmation")
     if matter.voted:
         matter.corrections.append((matter.amount, amount, because))
     matter.amount = amount

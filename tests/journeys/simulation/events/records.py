@@ -56,7 +56,8 @@ def approve_records(district):
     if not waiting:
         raise NoSubject
     keys = [activity.submission_id for activity in waiting if activity != left]
-    with must_succeed(), from_to_do_page(district.office(street), keys[0]) as user:
+    first = next(activity for activity in waiting if activity != left)
+    with must_succeed(), from_to_do_page(district.office(street), first.pk, first.submission_id) as user:
         reviews.approve_records(submission_ids=keys, by=user.by)
 
 
