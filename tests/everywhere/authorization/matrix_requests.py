@@ -83,10 +83,7 @@ class Browsers(dict[str, Client]):
         self.accounts = {letter: getattr(there.cast, name) for letter, name in ROLES.items()} | mixed
 
     def __missing__(self, asker: str) -> Client:
-        account = self.accounts[asker]
-        account.password = "usable"  # allauth sends an account without one to the sign-in page.
-        account.save(update_fields=["password"])
-        self[asker] = seen_lately(browser_of(account))
+        self[asker] = seen_lately(browser_of(self.accounts[asker]))
         return self[asker]
 
 
@@ -131,6 +128,8 @@ def send_request(client: Client, method: str, address: str, body: str, *, json: 
             answer = client.get(address, follow=True, headers=BRIEF)
         else:
             answer = client.generic(method, address, body, kind, headers=BRIEF)
+    if answer.status_code == 401 and answer.content == b"{}":  # So allauth asks a script for the password once more.
+        return 302
     sent_on = [to for to, _code in getattr(answer, "redirect_chain", ())] or [answer.headers.get("Location", "")]
     return 401 if any(to.startswith("/accounts/login/") for to in sent_on) else answer.status_code
 

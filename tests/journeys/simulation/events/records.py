@@ -5,8 +5,8 @@ from uuid import UUID
 
 from taizhang.domain.cases.models import SecondLook, Verdict
 from taizhang.domain.duties.actions import waivers
-from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.leaves.actions import ask_for_leave
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions import decisions, records, reviews
@@ -142,7 +142,7 @@ def explain_duty(district):
 
 @event(1)
 def answer_explanation(district):
-    explanation = district.choose(Explanation.objects.waiting())
+    explanation = district.choose(find_explanations_to_answer(district.today))
     is_noted = district.random.random() < 0.5
     with from_to_do_page(district.office(explanation.office.code), explanation.duty_id) as user:
         waivers.answer_explanations(duties=[explanation.duty_id], words="已了解", noted=is_noted, by=user.by)
