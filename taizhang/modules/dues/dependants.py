@@ -1,8 +1,9 @@
 """Declare what is built on payments and receipts of dues: refunds, remittances and the month's record."""
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
+from taizhang.domain.duties.seals import Seal
 from taizhang.kernel.errors import N_
 from taizhang.modules.dues.actions.records import find_emptied_approvals, find_stale_records, update_records
 from taizhang.modules.dues.models import Collection, Payment, Remittance
@@ -38,6 +39,12 @@ def _match_senders_of_last_year(keys: set[str]) -> Q:
 
 def _match_records(keys: set[str]) -> Q:
     return Q(pk__in=Payment.objects.filter(pk__in=keys).values("collection__activity"))
+
+
+def _match_unlocked(keys: set[str]) -> Q:
+    """Match the records of a period that is no longer locked. They kept their sums while it was."""
+    lifted = Seal.objects.filter(pk__in=keys).exclude(pk__in=Seal.objects.active())
+    return Q(Exists(lifted.filter(first_on__lte=OuterRef("held_on"), last_on__gte=OuterRef("held_on"))))
 
 
 def _link_outgoings(overdraft: Overdraft) -> str:
@@ -95,7 +102,7 @@ declare(
 declare(
     Dependant(
         code="dues.record",
-        bases=[Basis(Payment, _match_records)],
+        bases=[Basis(Payment, _match_records), Basis(Seal, _match_unlocked)],
         find=find_stale_records,
         policy=Follow(lambda records, by: update_records(records=records, by=by)),
     )

@@ -141,7 +141,7 @@ def _select_reviewable(request: PageRequest, office_id: UUID, path: str, came: t
 
 
 def _select_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:
-    rows = find_reviewable_records(request).filter(submission__state=State.SUBMITTED)
+    rows = find_reviewable_records(request).filter(submission__state=State.SUBMITTED).exclude(is_part_of_matter())
     if queue.days:
         rows = rows.filter(submission__submitted_at__lt=request.by.at - timedelta(days=queue.days))
     return rows.under(find_organization(request, queue.organization, REVIEW).path) if queue.organization else rows
@@ -215,10 +215,10 @@ def _still_above(request: PageRequest) -> Exists:
 
 
 def leave_out_changed_records(request: PageRequest, submission_ids: Collection[UUID]) -> list[UUID]:
-    """Return the submissions of a batch without the waiting records that others have changed or added meanwhile."""
+    """Return the submissions of a batch without the records that others have changed, added or decided meanwhile."""
     if request.by.seen is None:
         return list(submission_ids)
-    records = Activity.objects.waiting().filter(submission_id__in=submission_ids)
+    records = Activity.objects.filter(submission_id__in=submission_ids)
     submissions = dict(records.values_list("pk", "submission_id"))
 
     def list_names(keys: set[UUID]) -> Iterator[str]:

@@ -123,7 +123,7 @@ def test_a_later_import_of_the_same_member_holds_the_first_and_overtakes_a_colle
     assert "王辉" in str(refusal.value)
     with refused("undo.built-on") as refusal:
         undo_import(run=first, by=SEED)
-    assert f"/imports/{second.pk}/" in str(refusal.value)
+    assert f"{second.title}（{second.offered_by_name}）" in str(refusal.value)
 
     undo_import(run=second, by=colleague)
     assert Person.objects.get(born_on=BORN).job == "司机"

@@ -23,23 +23,24 @@ def from_to_do_page(user: User, *subject: UUID) -> Iterator[User]:
 
     `subject` has the identifiers by which a line may name it.
     """
-    before = count_lines(user, subject)
+    before = list_lines(user, subject)
     yield user
-    after = count_lines(user, subject)
-    assert (before, after) == (1, 0), f"{user.account} had {before} lines for {subject}, and has {after} afterwards."
+    after = list_lines(user, subject)
+    assert (len(before), after) == (1, []), f"{user.account} had the lines {before} for {subject}, and now has {after}."
 
 
 @request_cache()
-def count_lines(user: User, subject: Collection[UUID]) -> int:
-    """Count the lines of a user's own work that lead to a row, or whose decision covers it."""
+def list_lines(user: User, subject: Collection[UUID]) -> list[str]:
+    """List the lines of a user's own work that lead to a row, or whose decision covers it."""
     sent = RequestFactory().get("/inbox/")
     sent.user = Account.objects.get(pk=user.account.pk)
     request = prepare_request(sent, Gate())
-    count = 0
+    found = []
     for line in split_page(request, read_inbox(request, desks(request)).work, ALL_LINES):
         decision = line.decide(request) if line.decide else None
         fields = decision.form.fields if decision and decision.form else None
         listed = [record.pk for record in fields.context.get("records", ())] if fields else []
         text = f"{line.url} {line.action_url} {line.about} {listed} {decision and (decision.form, decision.parts)}"
-        count += any(str(key) in text for key in subject)
-    return count
+        if any(str(key) in text for key in subject):
+            found.append(f"{line.what} {line.url}")
+    return found

@@ -9,17 +9,20 @@ import pytest
 from django.db.models import Q
 from django.urls import reverse
 
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
+from taizhang.domain.years.actions import build_lock_id, unlock_year
 from taizhang.kernel.errors import Refused
 from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.actions.records import update_stale_records
 from taizhang.modules.dues.models import Collection, Payment
 from taizhang.modules.dues.overdrafts import find_overdrafts
+from tests.modules.dues.rows import store_lock
 from tests.modules.dues.steps import (
     BY,
     TODAY,
@@ -86,6 +89,17 @@ def test_the_upgrade_repairs_a_stale_sum(town, payers):
     Activity.objects.filter(pk=roll.pk).update(dues_paid=200)
     update_stale_records(by=BY)
     assert read_sums(roll) == (400, 400)
+
+
+def test_a_locked_sum_stays_and_follows_once_the_year_is_unlocked(town, payers):
+    roll = pay(town.first, payers[0], TODAY)
+    Activity.objects.filter(pk=roll.pk).update(dues_paid=160)
+    store_lock(town.district, "2018", date(2019, 1, 5))
+    Seal.objects.update(source_id=build_lock_id(town.district.pk, 2018))
+    update_stale_records(by=BY)
+    assert read_sums(roll)[1] == 160
+    unlock_year(office=town.district, year=2018, by=BY.later(Seal.objects.get().at))
+    assert read_sums(roll)[1] == 200
 
 
 def test_money_that_was_passed_on_is_undone_in_the_reverse_order(town, payers):

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.inspections.draws.sampling import DrawRequest
-from taizhang.domain.inspections.models import ObservationTour, Picture, Visit
+from taizhang.domain.inspections.models import Conclusion, ObservationTour, Picture, Visit
 from taizhang.web.inspections import lookups
 from taizhang.web.inspections.lists import VisitFilter
 from taizhang.web.inspections.rounds import lookups as round_lookups
@@ -151,7 +151,9 @@ def test_an_office_reopens_and_recounts_its_own_visit_and_not_that_of_another(to
     street = browser_of(town.street_officer)
     inspections.conclusion(year.to_first)
     inspections.conclusion(year.to_second)
-    street.post(reverse("inspections:reopening", args=[year.to_first.pk]))
+    Conclusion.objects.update(words="总体良好")
+    reopened = street.post(reverse("inspections:reopening", args=[year.to_first.pk]), follow=True)
+    assert "总体良好</textarea>" in reopened.text
     assert list(Visit.objects.made()) == [year.to_second]
 
     for visit, is_offered in ((year.to_first, True), (year.to_second, False)):

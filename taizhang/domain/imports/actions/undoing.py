@@ -70,14 +70,14 @@ def _restore_rows(run: ImportRun, changes: Changes, by: Actor) -> None:
         kind.undo(changes, by)
         return
     applied = AuditEntry.objects.about(run.pk).filter(verb="imports.apply").latest("number")
-    _refuse_later_imports(applied, changes)
+    _refuse_later_imports(applied, changes, by)
     refuse_later_acts(applied, kind.built_on_by)
     import_undoing.send(sender=ImportRun, changes=changes, by=by)
     undo_changes(changes, applied.number)
     _announce_undone_endings(changes, by)
 
 
-def _refuse_later_imports(applied: AuditEntry, changes: Changes) -> None:
+def _refuse_later_imports(applied: AuditEntry, changes: Changes, by: Actor) -> None:
     """Refuse if a later import, which is not undone, has changed or deleted a row that `changes` added or changed."""
     keys = _list_keys(changes, "added", "changed")
     later_ids = AuditEntry.objects.filter(verb=applied.verb, number__gt=applied.number).values("subject_id")
@@ -86,7 +86,8 @@ def _refuse_later_imports(applied: AuditEntry, changes: Changes) -> None:
     for undo in later.order_by("-run__ended_at").iterator(chunk_size=1):
         if not keys.isdisjoint(_list_keys(undo.changes, "changed", "deleted")):
             name = f"{undo.run.title}（{undo.run.offered_by_name}）"
-            raise build_built_on_error([name_with_address(name, f"/imports/{undo.run_id}/")])
+            is_own = undo.run.offered_by_id == by.person_id  # A clerk cannot open a colleague's import.
+            raise build_built_on_error([name_with_address(name, f"/imports/{undo.run_id}/") if is_own else name])
 
 
 def _list_keys(changes: Changes, *parts: str) -> set[str]:

@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_site_language
+from taizhang.core.models import AuditEntry
 from taizhang.domain.inspections.models import Conclusion, Picture, Plan, RoundKind, Visit
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.inspections.texts import MAX_LENGTHS
@@ -82,6 +83,7 @@ class VisitResult:
     goes: bool = False  # Whether the user is one of the inspectors.
     later: int = 0  # The number of answers that arrived after the visit was concluded.
     pictures: Mapping[str, Sequence[Picture]] = field(default_factory=dict)  # Keyed by item code.
+    revoked_words: str = ""  # The text of the last revoked conclusion, with which the next one begins.
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,7 +168,9 @@ def build_result(request: PageRequest, visit: Any, state: str, *, is_own: bool) 
         )
     if not may_report or state == "cancelled" or visit.visits_on > request.today:
         return None
-    return VisitResult(None, current, may_report, visit.is_assigned, pictures=find_pictures(visit))
+    revoked = AuditEntry.objects.about(visit.pk).filter(verb="visits.reopen").last()
+    words = revoked.details.get("words", "") if revoked else ""
+    return VisitResult(None, current, may_report, visit.is_assigned, pictures=find_pictures(visit), revoked_words=words)
 
 
 @page(VIEW, methods=("POST",))

@@ -348,7 +348,8 @@ def reopen_visit(*, conclusion: Conclusion, by: Actor) -> None:
     _require_other(current.visit, by)
     require_visit_unsealed(current.visit.organization_id, current.held_on)
     withdraw_notices(kind=Kind.VISIT_CONCLUDED, about_ids=[current.visit_id])
-    note(build_visit_note("visits.reopen", current.visit, by, earned=current.earned, possible=current.possible))
+    details = {"earned": current.earned, "possible": current.possible, "words": current.words}
+    note(build_visit_note("visits.reopen", current.visit, by, **details))
     current.delete()
 
 
