@@ -38,9 +38,9 @@ def list_lines(user: User, subject: Collection[UUID]) -> list[str]:
     found = []
     for line in split_page(request, read_inbox(request, desks(request)).work, ALL_LINES):
         decision = line.decide(request) if line.decide else None
-        fields = decision.form.fields if decision and decision.form else None
-        listed = [record.pk for record in fields.context.get("records", ())] if fields else []
-        text = f"{line.url} {line.action_url} {line.about} {listed} {decision and (decision.form, decision.parts)}"
+        form = decision.form if decision else None
+        listed = [record.pk for record in form.fields.context.get("records", ())] if form and form.fields else []
+        text = f"{line.url} {line.action_url} {line.about} {listed} {form and form.url} {decision and decision.parts}"
         if any(str(key) in text for key in subject):
             found.append(f"{line.what} {line.url}")
     return found

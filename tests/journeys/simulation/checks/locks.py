@@ -19,7 +19,8 @@ OTHER_WORDS_FOR_LOCKING = re.compile("锁定|封存|冻结")
 WITHOUT_MEMBERS = re.compile(r"^/(scores|ledger|duties|points/below|api/v1/measures)|/statement\.")
 # Tags are not on the paper. Below its results, the page of an assessment lists proposals, such as one to unlock it.
 # It also says which records were found false or cleared since, and that the results stay.
-IGNORED = re.compile(r"<[^>]*>|结果公布后，[^<]*认定有变动[^<]*|特别决定.*", re.DOTALL)
+# A note on corrected members names the day of the last correction.
+IGNORED = re.compile(r"<[^>]*>|结果公布后，[^<]*认定有变动[^<]*|，最近一次在[^。]*|特别决定.*", re.DOTALL)
 # A topic may be added after the lock, and the work book then says so instead of noting the doubt.
 TOPIC_AND_REMARK = re.compile(rf"议题 1\. \S+ |备注 {REVISED} |{REVISED}|备注 \S+存疑，\S+ ")
 YEAR_OF_A_DAY = re.compile(r"\d{4}年(?=\d+月\d+日)")  # Pages leave it out when they are printed in the same year.
