@@ -95,7 +95,7 @@ def _find_resubmission(election: Any) -> Resubmission | None:
 
 def _compare_posts(before: Mapping[str, str], after: Mapping[str, str]) -> Iterator[Difference]:
     """Yield the change of each person whose post differs. Both mappings lead from a person's ID to a kind of post."""
-    changed = [key for key in before | after if before.get(key) != after.get(key)]
+    changed = [key for key in {*before, *after} if before.get(key) != after.get(key)]
     for key, name in Person.objects.filter(pk__in=changed).values_list("pk", "name"):
         kinds = before.get(str(key)), after.get(str(key))
         yield Difference(name, *(str(PostKind(kind).label) if kind else "" for kind in kinds))
