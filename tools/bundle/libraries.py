@@ -28,6 +28,7 @@ ISOLATED_WHEELS = ("pyarrow",)
 SYSTEM_LIBRARIES = ("libstdc++.so.6", "libgcc_s.so.1")
 PYTHON_2_MODULES = ("olefile/olefile2.py",)  # They are never imported, and cannot be compiled.
 UNUSED_FILES = "pyarrow/*flight*"  # Arrow's network protocol, which would add 31 MB.
+UNUSED_FOLDERS = ("django/contrib/admin*/locale", "django/contrib/gis", "numpy/**/tests")
 
 
 def install_libraries(runtime: Path) -> list[Component]:
@@ -42,6 +43,8 @@ def install_libraries(runtime: Path) -> list[Component]:
         run(sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", folder)
         _install(runtime, "--no-index", *Path(folder).glob("*.whl"))
     shutil.rmtree(target / "bin")
+    for unused in [path for pattern in UNUSED_FOLDERS for path in target.glob(pattern)]:
+        shutil.rmtree(unused)
     for record in target.glob("*.dist-info/direct_url.json"):  # This file names the folder of the build too.
         record.unlink()
     shutil.rmtree(runtime / INSTALLER)
