@@ -38,7 +38,7 @@ from taizhang.config.messages import InstallationError, format_message, operator
 from taizhang.config.postgres import database
 from taizhang.config.postgres.database import require_own_connections
 from taizhang.config.postgres.server import ensure_running
-from taizhang.config.postgres.takeover import take_over
+from taizhang.config.postgres.takeover import is_too_old, take_over
 from taizhang.kernel.errors import N_
 from taizhang.kernel.system.stack import call_with_room
 
@@ -121,10 +121,10 @@ def prepare(role: str = "app", *, needs_database: bool = True, new: bool = False
         if not (folder / "keys").exists():
             use_temporary_keys()
     elif not database.uses_external_server():
-        if new:
-            take_over(folder)
-        else:
+        if not new:
             require_data(folder)
+        if new or is_too_old(folder):
+            take_over(folder)
         ensure_running(folder)
     else:
         require_own_connections(database.database_url(folder, role))

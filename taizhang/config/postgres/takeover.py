@@ -13,7 +13,7 @@ import psycopg
 from psycopg import sql
 
 from taizhang.config.messages import InstallationError, format_message
-from taizhang.config.postgres.binaries import Binaries, find_binaries
+from taizhang.config.postgres.binaries import OLDEST_POSTGRES, Binaries, find_binaries
 from taizhang.config.postgres.dumps import load_dump, run_client
 from taizhang.config.postgres.server import DATABASE, OWNER_ROLE, SERVING_ROLE, SUPERUSER, PostgresServer
 from taizhang.kernel.errors import N_
@@ -25,6 +25,11 @@ TABLES = "SELECT schemaname, tablename FROM pg_tables WHERE schemaname NOT IN ('
 # The sum does not depend on the order of the rows.
 CHECKSUM = "SELECT count(*), sum(('x' || left(md5(ROW(stored.*)::text), 15))::bit(60)::bigint) FROM {} stored"
 EXISTING_ROLES = {f"CREATE ROLE {role};\n".encode() for role in (SUPERUSER, OWNER_ROLE, SERVING_ROLE)}
+
+
+def is_too_old(home: Path) -> bool:
+    """Check whether the embedded database must be moved before Django can use it."""
+    return (PostgresServer(home).version or OLDEST_POSTGRES) < OLDEST_POSTGRES
 
 
 def take_over(home: Path) -> None:

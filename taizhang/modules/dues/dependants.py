@@ -3,6 +3,7 @@
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
+from taizhang.core.stored_faults import note_faults
 from taizhang.domain.duties.seals import Seal
 from taizhang.kernel.errors import N_
 from taizhang.modules.dues.actions.records import find_emptied_approvals, find_stale_records, update_records
@@ -105,5 +106,14 @@ declare(
         bases=[Basis(Payment, _match_records), Basis(Seal, _match_unlocked)],
         find=find_stale_records,
         policy=Follow(lambda records, by: update_records(records=records, by=by)),
+    )
+)
+declare(
+    Dependant(
+        code="dues.record-unlocked",
+        bases=[Basis(Seal, _match_unlocked)],
+        find=find_emptied_approvals,
+        policy=Follow(lambda records, by: note_faults({"dues.record-approved": records}, by)),
+        finds_only_faults=False,
     )
 )

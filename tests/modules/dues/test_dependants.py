@@ -9,6 +9,8 @@ import pytest
 from django.db.models import Q
 from django.urls import reverse
 
+from taizhang.core.models import AuditEntry
+from taizhang.core.stored_faults import EXAMINED
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.records import revise_record
@@ -100,6 +102,16 @@ def test_a_locked_sum_stays_and_follows_once_the_year_is_unlocked(town, payers):
     assert read_sums(roll)[1] == 160
     unlock_year(office=town.district, year=2018, by=BY.later(Seal.objects.get().at))
     assert read_sums(roll)[1] == 200
+
+
+def test_an_approved_record_that_lost_its_payments_while_locked_goes_to_the_office_when_unlocked(town, payers):
+    roll = pay(town.first, payers[0], TODAY)
+    approve_records(submission_ids=[roll.activity.submission_id], by=actor(town.street_officer))
+    by = BY.later(store_lock(town.district, "2018", date(2019, 1, 5)).at)
+    Seal.objects.update(source_id=build_lock_id(town.district.pk, 2018))
+    payments.withdraw_collection(collection=roll, by=by)
+    unlock_year(office=town.district, year=2018, by=by)
+    assert AuditEntry.objects.get(verb=EXAMINED).details == {"dues.record-approved": [str(roll.activity_id)]}
 
 
 def test_money_that_was_passed_on_is_undone_in_the_reverse_order(town, payers):

@@ -1,4 +1,4 @@
-"""Put the faults that an upgrade found in the stored data on the to-do list of the district office."""
+"""Put the faults that were found in the stored data on the to-do list of the district office."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -24,20 +24,20 @@ LISTED_FOR = timedelta(days=365)
 
 @dataclass(frozen=True, slots=True)
 class Examination:
-    """The audit entry of an upgrade, with the keys of the faulty rows by the code of their dependant."""
+    """An audit entry with the keys of the faulty rows by the code of their dependant."""
 
     at: datetime
     details: dict[str, list[str]]
 
 
 def list_stored_faults(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield the query for the last examination that found something."""
+    """Yield the query for the examinations that found something."""
     if desk.may(Permission.PACKS_PUBLISH) and request.on == request.today:
-        yield Lookup(prepare(_select_last), Examination, partial(_describe, request.today))
+        yield Lookup(prepare(_select_examinations), Examination, partial(_describe, request.today))
 
 
-def _select_last() -> QuerySet[AuditEntry]:
-    return AuditEntry.objects.filter(verb=EXAMINED).order_by("-number")[:1]
+def _select_examinations() -> QuerySet[AuditEntry]:
+    return AuditEntry.objects.filter(verb=EXAMINED).order_by("-number")
 
 
 def _describe(today: date, examinations: list[Examination]) -> Iterator[ToDo]:
@@ -51,5 +51,6 @@ def _describe(today: date, examinations: list[Examination]) -> Iterator[ToDo]:
                 dependant.address(row) if dependant.address else "",
                 "review",
                 gettext("View and correct"),
+                about=row.pk,
                 can_wait=age > DUE_WITHIN,
             )

@@ -2,6 +2,8 @@
 
 from django.db.models import Count
 
+from taizhang.core.models import AuditEntry
+from taizhang.core.stored_faults import EXAMINED
 from taizhang.domain.orgs.models import Organization
 from taizhang.modules.appraisal.models import AppraisalLine
 from taizhang.modules.elections.models import Election
@@ -30,5 +32,7 @@ def check_laws(district: District) -> Problems:
 
 
 def check_dependants(_district: District) -> Problems:
-    """The product's own queries find nothing that is built on what no longer holds."""
-    yield from ((code, str(rows)) for code, rows in list_stored_faults().items())
+    """The product's own queries find nothing that is built on what no longer holds, unless the office was told."""
+    told = str(list(AuditEntry.objects.filter(verb=EXAMINED).values_list("details")))
+    for code, rows in list_stored_faults().items():
+        yield from ((code, str(row)) for row in rows if str(row.pk) not in told)
