@@ -14,6 +14,7 @@ from taizhang.config.postgres import database
 from taizhang.config.postgres.binaries import NoBinaries, find_client_tools
 from taizhang.config.postgres.dumps import client_environment
 from taizhang.config.postgres.server import ensure_running
+from taizhang.config.postgres.takeover import is_too_old, take_over
 from taizhang.kernel.errors import N_
 
 CONNECT_SECONDS = 5
@@ -28,6 +29,8 @@ def run_with_database(words: list[str]) -> int:
     folder = find_data_folder()
     if not database.uses_external_server():
         create_data_folder(folder)
+        if is_too_old(folder):
+            take_over(folder)
         ensure_running(folder)
     address = database.database_url(folder, "app")
     environment = client_environment(address)
