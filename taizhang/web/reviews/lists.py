@@ -141,7 +141,7 @@ def _select_reviewable(request: PageRequest, office_id: UUID, path: str, came: t
 
 
 def _select_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:
-    rows = find_reviewable_records(request).filter(submission__state=State.SUBMITTED).exclude(is_part_of_matter())
+    rows = find_reviewable_records(request).filter(submission__state=State.SUBMITTED)
     if queue.days:
         rows = rows.filter(submission__submitted_at__lt=request.by.at - timedelta(days=queue.days))
     return rows.under(find_organization(request, queue.organization, REVIEW).path) if queue.organization else rows

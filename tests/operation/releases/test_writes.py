@@ -2,6 +2,8 @@
 
 import pytest
 
+from taizhang.domain.imports.files import storage
+from taizhang.domain.orgs.models import ImportRun
 from tests.operation.releases.write_samples import build_samples
 from tests.operation.releases.writes import describe_writes
 from tests.support.plugins.record import Record
@@ -14,4 +16,7 @@ pytestmark = pytest.mark.slow
 
 def test_every_write_request_has_its_recorded_effect(there: Everything, settings, programs_record: Record) -> None:
     settings.API_PER_MINUTE = 100_000
-    programs_record.compare("writes", describe_writes(build_samples(there), there.keys))
+    samples = build_samples(there)
+    for run in ImportRun.objects.exclude(state__in=storage.LIVE):
+        storage.forget(run)  # The product does this on commit, to which a test never comes.
+    programs_record.compare("writes", describe_writes(samples, there.keys))

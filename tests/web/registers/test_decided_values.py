@@ -151,8 +151,9 @@ def test_an_old_form_a_request_and_an_import_still_change_the_entry(town, work):
     officer = browser_of(town.district_officer)
     preview = officer.post(at("upload", "works"), {"file": file, "organization": town.first.code}, follow=True)
     assert "页面和文书将注明“更正”" in read(preview)
-    run = ImportRun.objects.get()
-    apply_in_transaction(run=run, where=WholeTree(), by=acting(town.district_officer, hour=23))
+    by = acting(town.district_officer, hour=23)
+    ImportRun.objects.update(offered_at=by.at)  # The page's clock is behind those of the approvals.
+    apply_in_transaction(run=ImportRun.objects.get(), where=WholeTree(), by=by)
     assert "由2元改为3元" not in show(browser, work)
     approve(work, town.street_officer, 23)
 
