@@ -115,6 +115,19 @@ def test_a_receiving_secretary_does_not_accept_another_member_than_the_page_show
     assert find_branches(other) == [town.second]
 
 
+def test_an_answer_to_a_letter_that_its_sender_has_undone_returns_to_the_page_and_says_so(town, transfers):
+    letter = issue(transfers, town, branch=town.second.code)
+    receiver = browser_of(town.other_secretary)
+    page = f"/registers/entries/{letter.pk}/"
+    step = standing(letter, "letter")
+    address = reverse("procedures:receiving", args=[step.pk])
+    form = read_form(receiver.get(page), address)
+    undo_step(step=step, because="开错了", by=acting(town.secretary))
+    refused = receiver.post(address, form, headers={"Referer": page}, follow=True)
+    assert refused.redirect_chain == [(page, 303)] and "这个环节已撤销" in refused.text
+    assert find_branches(town.member.person) == [town.first]
+
+
 def test_between_two_committees_the_receiving_one_confirms_unless_the_district_leaves_it_to_the_branch(town, transfers):
     member = town.member.person
     secretary, officer = (access.account(orgs.person(town.unit_branch)) for _each in range(2))

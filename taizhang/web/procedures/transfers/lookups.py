@@ -42,12 +42,14 @@ def is_only_receiver(request: PageRequest, entry: Entry) -> bool:
 
 
 def get_received_step(request: PageRequest, key: UUID) -> StepTaken:
-    """Fetch the step `key` of a transfer into one of the user's branches, or refuse it as unknown (404)."""
-    taken: StepTaken | None = StepTaken.objects.active().filter(pk=key).select_related("entry__register").first()
+    """Fetch the step `key` of a transfer into one of the user's branches. Refuse one that is unknown or was undone."""
+    taken: StepTaken | None = StepTaken.objects.filter(pk=key, proposes="").select_related("entry__register").first()
     if taken is None or not is_receiver(request, taken.entry):
         raise Refused(
             N_("This entry does not exist or you do not have access to it."),
             N_("Open the list again. It may be out of date."),
             code="registers.entry.unknown",
         )
+    if taken.removed_at is not None:
+        raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
     return taken
