@@ -252,7 +252,7 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
 
 def _name_override_state(override: Override) -> str:
     if override.rejected_at:
-        return gettext("rejected")
+        return gettext("rejected or withdrawn")
     if override.confirmed_at:
         return gettext("approved")
     return gettext("waiting for review")
