@@ -79,7 +79,7 @@ declare(
         bases=[Basis(Finding, "came_back_of", verbs=["findings.withdraw"])],
         find=find_recurrences_of_withdrawn,
         policy=Refuse(N_("Later findings say that this problem has come back: {rows}."), N_("Withdraw them first.")),
-        fault=N_("The finding counts as having come back, but the earlier one is withdrawn. Raise it anew instead."),
+        fault=N_("The finding counts as a recurrence of a withdrawn one. Withdraw it, and raise it again."),
         address=lambda finding: f"/findings/{finding.pk}/",
         label=lambda finding: finding.number,
     )
