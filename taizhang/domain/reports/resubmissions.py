@@ -4,10 +4,7 @@ A draft is changed in place, so its returned text is kept under the key `RETURNE
 the author's reply. Signing drops it.
 """
 
-from collections.abc import Iterator, Sequence
-from difflib import SequenceMatcher
 from hashlib import sha256
-from itertools import takewhile
 from typing import Any
 
 from django.utils.translation import gettext, pgettext
@@ -19,7 +16,6 @@ from taizhang.domain.reports.typesetting.document import Document, Paragraph, Ta
 from taizhang.domain.reviews.resubmissions import Difference, Resubmission
 
 RETURNED = "returned"
-CONTEXT = 12  # The number of unchanged characters that are shown on each side of a change.
 
 
 def keep_returned_text(report: Report) -> None:
@@ -44,7 +40,9 @@ def find_resubmission(report: Report) -> Resubmission | None:
         return None
     step = next(step for step in report.steps.all()[returned["step"] :] if step.move == ReportMove.RETURN)
     current = _read_text(report)
-    changes = list(_compare_lines(returned["lines"], current["lines"]))
+    changes = []
+    if returned["lines"] != current["lines"]:
+        changes.append(Difference(gettext("Text"), "\n".join(returned["lines"]), "\n".join(current["lines"])))
     label = pgettext("statistics", "Table")
     for digest, caption in current["tables"].items():
         if digest not in returned["tables"]:
@@ -67,31 +65,3 @@ def _read_text(report: Report) -> dict[str, Any]:
             cells = [block.caption, *block.heads, *(plain_text(cell) for row in block.rows for cell in row)]
             tables[sha256(repr(cells).encode()).hexdigest()] = block.caption or "、".join(block.heads)
     return {"lines": [line for line in (*lines, addressing.copies_to, addressing.signer) if line], "tables": tables}
-
-
-def _compare_lines(before: Sequence[str], after: Sequence[str]) -> Iterator[Difference]:
-    label = gettext("Text")
-    for tag, start, end, new_start, new_end in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
-        if tag == "equal":
-            continue
-        old = before[start:end]
-        new = after[new_start:new_end]
-        pairs = zip(old, new, strict=True) if len(old) == len(new) else [("\n".join(old), "\n".join(new))]
-        for pair in pairs:
-            yield Difference(label, *_shorten(*pair))
-
-
-def _count_common(text: str, other: str) -> int:
-    """Return the length of the beginning that two texts have in common."""
-    return len(list(takewhile(lambda pair: pair[0] == pair[1], zip(text, other, strict=False))))
-
-
-def _shorten(before: str, after: str) -> tuple[str, str]:
-    """Replace the long beginning and end that two texts have in common with an ellipsis."""
-    start = max(_count_common(before, after) - CONTEXT, 0)
-    end = max(_count_common(before[start:][::-1], after[start:][::-1]) - CONTEXT, 0)
-
-    def cut(text: str) -> str:
-        return ("…" if start else "") + text[start : len(text) - end] + ("…" if end else "")
-
-    return cut(before), cut(after)

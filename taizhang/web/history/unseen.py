@@ -2,11 +2,13 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from typing import Any, cast
 from uuid import UUID
 
 from django.http import HttpRequest, HttpResponseBase
+from django.utils import timezone
 from django.utils.text import Truncator
 from django.utils.translation import gettext
 
@@ -15,17 +17,21 @@ from taizhang.core.language import join_sentences
 from taizhang.core.unseen import HARMLESS_VERBS, Unseen, describe_unseen_with, find_unseen
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.history.entries import HistoryEvent, build_history_page
+from taizhang.kernel.text.differences import list_edits
+from taizhang.web.history.entries import Change, HistoryEvent, build_history_page
 from taizhang.web.history.registers import EntryFormatter
 from taizhang.web.history.sealed import ENTRY
 from taizhang.web.history.subjects import filter_by_subject, find_subject
 from taizhang.web.registers.lookups import log_sealed_views
+from taizhang.web.ui import clock
+from taizhang.web.ui.formats import NOTHING, format_moment
 from taizhang.web.ui.pages import PageRequest
 
 MOST_SUBJECTS = 3
 MOST_EVENTS = 3
 MOST_CHANGES = 6
-LONGEST_VALUE = 40
+LONGEST_VALUE = 60
+EMPTY = ("", NOTHING)
 
 View = Callable[[HttpRequest], HttpResponseBase]
 
@@ -60,15 +66,17 @@ def _describe(request: PageRequest, refusal: Refused) -> Refused:
     if not events:
         return refusal
     request.knows_changes = True
-    latest = sorted(events, key=lambda event: event.at)[-MOST_EVENTS:]
+    events.sort(key=lambda event: event.at)
+    sentences = [_write_event(event) for event in events[-MOST_EVENTS:]]
+    if names := gettext(", ").join(dict.fromkeys(event.by for event in events[:-MOST_EVENTS])):
+        sentences.append(gettext("The history has earlier changes by {names}.").format(names=names))
     values: dict[str, Any] = {
-        "names": list(dict.fromkeys(event.by for event in events)),
-        "changes": join_sentences(*dict.fromkeys(map(_write_event, latest))),
+        "changes": join_sentences(*dict.fromkeys(sentences)),
         "cause": gettext(refusal.remedy) if isinstance(refusal, Unseen) else refusal.sentence(gettext),
         "citation": "",  # The cause has it.
     }
     return Refused(
-        N_("{names} changed this after you opened it, so nothing was saved. {changes}"),
+        N_("Nothing was saved, because this changed after you opened it. {changes}"),
         "{cause}",
         code=refusal.code,
         **refusal.values | values,
@@ -87,22 +95,43 @@ def _list_events(request: PageRequest, key: UUID, by: Actor) -> Iterator[History
             log_sealed_views(request, [entry])
         later = rows.filter(number__gt=by.seen).exclude(actor_id=by.person_id)
         changes = later.exclude(verb__in=HARMLESS_VERBS)
-        yield from build_history_page(request, changes, detailed=subject.detailed, formatter=formatter).events
+        for event in build_history_page(request, changes, detailed=subject.detailed, formatter=formatter).events:
+            yield replace(event, what=_quote_subject(event.what))
+
+
+def _quote_subject(what: str) -> str:
+    """Put the name that follows the colon of a history's line into quotes, so that a sentence can go on after it."""
+    verb, colon, name = what.partition(gettext(": "))
+    return gettext("{action} “{name}”").format(action=verb, name=name) if colon and "“" not in what else what
 
 
 def _write_event(event: HistoryEvent) -> str:
-    """Write an event as a sentence, with its first changed values."""
-    changes = [
-        f"{change.label} {_shorten(change.before)} → {_shorten(change.after)}"
-        if change.before or change.after
-        else str(change.label)
-        for change in event.changes[:MOST_CHANGES]
-    ]
-    if len(event.changes) > MOST_CHANGES:
-        changes.append("…")
-    if not changes:
-        return gettext("Change: {event}.").format(event=event.what)
-    return gettext("Change: {event} ({values}).").format(event=event.what, values=gettext("; ").join(changes))
+    """Write an event as a sentence, with its first changed values and its reason."""
+    changes = [clause for change in event.changes for clause in _write_change(change)]
+    if further := changes[MOST_CHANGES:]:
+        changes[MOST_CHANGES:] = [gettext("further changes: {count}").format(count=len(further))]
+    if event.note:
+        changes.append(gettext("the reason given is “{reason}”").format(reason=_shorten(event.note)))
+    time = format_moment(event.at, "time" if timezone.localdate(event.at) == clock.today() else "short")
+    values = {"name": event.by, "event": event.what, "time": time, "details": gettext("; ").join(changes)}
+    if changes:
+        return gettext("At {time}, {name} {event}: {details}.").format_map(values)
+    return gettext("At {time}, {name} {event}.").format_map(values)
+
+
+def _write_change(change: Change) -> Iterator[str]:
+    """Yield a clause for each place at which a value was changed."""
+    label, before, after = change
+    if before == after:  # The reader may not see the values.
+        yield gettext("{label} was changed").format(label=label)
+    elif before in EMPTY:
+        yield gettext("{label} is now “{after}”").format(label=label, after=_shorten(after))
+    elif after in EMPTY:
+        yield gettext("{label} “{before}” was removed").format(label=label, before=_shorten(before))
+    else:
+        for edit in list_edits(before, after):
+            values = {"label": label, "before": _shorten(edit.before), "after": _shorten(edit.after)}
+            yield gettext("{label} went from “{before}” to “{after}”").format_map(values)
 
 
 def _shorten(value: str) -> str:

@@ -19,6 +19,7 @@ from taizhang.domain.orgs.kinds import DistrictWord, street_or_town_label
 from taizhang.domain.orgs.models.placement import Placement, PlacementQuerySet
 from taizhang.domain.orgs.past_places import nearest_day
 from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.text.differences import list_edits
 from taizhang.web.access.outside.registry import list_services
 from taizhang.web.ui import markup
 from taizhang.web.ui.assets import COMBINED_SHEET, STYLES
@@ -59,6 +60,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "amount": markup.amount,
     "capfirst": capfirst,
     "day": format_day,
+    "edits": list_edits,
     "errors": list_errors,
     "days_in": format_days_in,
     "initials": initials,

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from lxml import html
 
-from taizhang.core.actions import Note, action, last_entry_number, note
+from taizhang.core.actions import Note, action, attempt, last_entry_number, note, raise_after_checks
 from taizhang.core.unseen import Unseen
 from taizhang.domain.records.actions.records import revise_record, withdraw_record
 from taizhang.domain.records.entry import RecordEntry
@@ -67,6 +67,23 @@ def test_only_a_later_change_of_the_same_row_by_somebody_else_refuses(cast):
     leave_note(verb="orgs.close", subject=cast.first, by=replace(by, seen=last))
 
 
+def test_nobody_is_asked_a_question_about_what_a_colleague_has_changed(cast):
+    @action
+    def ask(*, by):
+        raise_after_checks(LookupError("Are you sure?"))
+        note(Note("orgs.close", cast.first, by))
+
+    by = replace(actor(cast.street_officer), seen=last_entry_number())
+    with pytest.raises(LookupError):
+        ask(by=by)
+    with pytest.raises(LookupError), attempt():
+        ask(by=by)
+    assert last_entry_number() == by.seen
+    leave_note(verb="orgs.rename", subject=cast.first, by=actor(cast.district_officer))
+    with pytest.raises(Unseen):
+        ask(by=by)
+
+
 @pytest.mark.parametrize(("answer", "state"), [("approval", State.APPROVED), ("return", State.RETURNED)])
 def test_an_open_page_decides_nothing_on_a_revised_record_and_tells_what_changed(cast, answer, state):
     record = gathering(cast, place="会议室")
@@ -78,7 +95,8 @@ def test_an_open_page_decides_nothing_on_a_revised_record_and_tells_what_changed
     refused = office.post(f"{page}{answer}/", form, headers={"Referer": page}, follow=True)
     assert read_state(record) == State.SUBMITTED
     message = read_messages(refused)
-    assert cast.secretary.person.name in message and "会议室 → 二楼活动室" in message and REASON in message
+    assert f"{cast.secretary.person.name}于" in message and REASON in message
+    assert f"修改记录“{record.title}”，地点由“会议室”改为“二楼活动室”。" in message
     office.post(f"{page}{answer}/", read_form(refused, f"{page}approval/") | {"because": REASON})
     assert read_state(record) == state
 

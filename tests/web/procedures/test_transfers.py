@@ -110,7 +110,7 @@ def test_a_receiving_secretary_does_not_accept_another_member_than_the_page_show
     other = town.secretary.person
     change_entry(entry=letter, values={"member": str(other.pk)}, because="选错了人", by=actor(town.secretary))
     refused = receiver.post(address, form, headers={"Referer": page}, follow=True)
-    assert f"{other.name}在您打开后作了修改" in refused.text and find_branches(other) == [town.first]
+    assert f"本次操作未保存。{other.name}于" in refused.text and find_branches(other) == [town.first]
     receiver.post(address, read_form(refused, address))
     assert find_branches(other) == [town.second]
 
