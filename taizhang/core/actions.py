@@ -23,7 +23,7 @@ from taizhang.core.deferred import collect_deferred, set_deferred_aside
 from taizhang.core.models import AuditEntry
 from taizhang.core.planner import discard_outdated_plans
 from taizhang.core.tracking import Changes, track_changes
-from taizhang.core.unseen import HARMLESS_VERBS, Unseen, build_probe, describing_unseen
+from taizhang.core.unseen import HARMLESS_VERBS, Unseen, build_probe, describing_unseen, find_unseen
 from taizhang.core.verification import witness
 from taizhang.core.verification.audit_trail import Probe, hash_entry, lock_chain, lock_chain_and_probe, read_chain_head
 from taizhang.core.verification.digests import write_digests
@@ -90,6 +90,7 @@ class Follower:
 
 _followers: list[Follower] = []
 _pending: ContextVar[list[Note] | None] = ContextVar("pending audit notes", default=None)
+_questions: ContextVar[list[Exception] | None] = ContextVar("questions about the running action", default=None)
 
 
 def action[**P, R](function: Callable[P, R]) -> Callable[P, R]:
@@ -115,14 +116,17 @@ def run_action[**P, R](function: Callable[P, R], /, *args: P.args, **values: P.k
             return function(*args, **values)
     run_hook(RECEIVERS)  # The first action of a command imports them, and should hold no lock meanwhile.
     notes: list[Note] = []
+    questions: list[Exception] = []
     token = _pending.set(notes)
     try:
         with describing_unseen(), collect_waiting(), transaction.atomic():
-            with collect_deferred():
+            with _questions.set(questions), collect_deferred():
                 with track_changes() as changes:
                     result = function(*args, **values)
                 own_notes = list(notes)  # The actor need not have seen what merely follows from the action.
                 action_finishing.send(sender=None, changes=changes, notes=notes)
+            if questions:
+                raise _find_unseen_change(own_notes) or questions[0]
             _finish(notes, changes, own_notes)
         return result
     finally:
@@ -137,7 +141,7 @@ def attempt() -> Iterator[None]:
     """
     token = _pending.set([])
     try:
-        with collect_waiting() as reports, transaction.atomic(), set_deferred_aside():
+        with _questions.set(None), collect_waiting() as reports, transaction.atomic(), set_deferred_aside():
             yield
             transaction.set_rollback(True)
             reports.clear()
@@ -164,6 +168,18 @@ def note(notes: Note) -> None:
     if pending is None:
         raise RuntimeError("An audit note was left outside an action.")
     pending.append(notes)
+
+
+def raise_after_checks(question: Exception) -> None:
+    """Raise `question` at the end of the running action, which rolls it back, unless the action is refused.
+
+    Nobody then answers a question in vain, such as one about a row that a colleague has changed meanwhile. Outside an
+    action and in a dry run, it is raised at once.
+    """
+    questions = _questions.get()
+    if questions is None:
+        raise question
+    questions.append(question)
 
 
 def list_pending_notes(verb: str) -> list[Note]:
@@ -216,6 +232,12 @@ def _build_unseen(notes: list[Note]) -> Unseen | None:
     bound = [note_ for note_ in notes if note_.by.seen is not None and note_.verb not in HARMLESS_VERBS]
     keys = {key for note_ in bound for key in note_.list_bases()}
     return Unseen(keys, bound[0].by) if keys else None
+
+
+def _find_unseen_change(notes: list[Note]) -> Unseen | None:
+    """Return the refusal for an action whose `notes` rest on a changed row, without locking the audit chain."""
+    unseen = _build_unseen(notes)
+    return unseen if unseen and find_unseen(unseen.keys, unseen.by) else None
 
 
 def _lock_and_run_hooks(notes: list[Note], changes: Changes, unseen: Unseen | None) -> tuple[int, str]:

@@ -7,6 +7,7 @@ from typing import cast
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 
+from taizhang.core.actions import raise_after_checks
 from taizhang.core.doubts import Doubt, build_token, listen_for_doubts
 from taizhang.domain.duties.late_changes import Effect, LateChange
 from taizhang.web.ui.http import CAME_FROM, UNPROCESSABLE, find_origin, refusal_sentence
@@ -72,7 +73,8 @@ def _ask(request: PageRequest, doubts: Sequence[Doubt]) -> None:
     if CORRECTS in request.POST:  # The view shows a refusal in its form, with all that was typed.
         raise unconfirmed[0]
     if not request.FILES:
-        raise Unconfirmed(unconfirmed)
+        raise_after_checks(Unconfirmed(unconfirmed))
+        return
     for doubt in unconfirmed:  # The confirmation page could not upload the file again, so only warn.
         messages.warning(request, refusal_sentence(doubt))
 
