@@ -208,7 +208,7 @@ def log_row(town):
 
 
 def form(town):
-    sending = burden.sending(burden.collection_form(owner=town.district))
+    sending = burden.sending(burden.collection_form(owner=town.district), due_on=date(2018, 6, 29))
     answer = sending.answers.get(organization=town.first)
     typed = {str(question.pk): "731" for question in sending.form.questions.all()}
     return Work(

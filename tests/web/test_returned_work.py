@@ -1,13 +1,14 @@
 """Both sides can open returned work, its reason is on top, and the office's delay is not charged to the branch."""
 
 import re
-from datetime import UTC, datetime, time, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path
 
 import pytest
 from lxml import html
 
 import taizhang
+from taizhang.domain.assignments.actions.answers import answer_assignment, return_answer
 from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.inspections.models import Finding
 from taizhang.domain.notices.models import Notice
@@ -17,6 +18,7 @@ from taizhang.domain.registers.actions.logs.reviews import confirm_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_row
 from taizhang.domain.registers.models import LogRow
 from taizhang.kernel.errors import Refused
+from tests.support.factories import assignments
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of, read_to_do
 from tests.web import returned_kinds as kinds
@@ -127,6 +129,8 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
     work.submit(by=actor(course.submitter, min(SEED.at, course.by(course.submitter, 0).at)))
     Notice.objects.all().delete()
     work.send_back(because=BECAUSE, by=actor(course.reviewer, SEED.at))
+    if kind is kinds.form:  # The other returns answer a line, and test_decisions_wait.py finds them under done.
+        assert "已退回" in browser_of(course.reviewer).get("/inbox/?view=done").text
     notice = Notice.objects.get(person=course.submitter.person)
     to_do = read_to_do(client)
     assert work.address in to_do or notice.link in to_do or str(notice.pk) in to_do
@@ -141,6 +145,15 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
     if kind in COMPARED:
         for page, note in read_resubmissions(course):
             assert BECAUSE in note and work.changed in (page if kind is kinds.correction else note)
+
+
+def test_a_returned_answer_is_for_now_although_its_deadline_is_far(town):
+    duty = assignments.duty_of(assignments.assignment(town.street, town.first, due_on=date(2018, 6, 29)), town.first)
+    client = browser_of(town.secretary)
+    assert str(duty.pk) not in read_to_do(client)
+    answer_assignment(duty=duty, words="已办", by=actor(town.secretary, SEED.at))
+    return_answer(duty=duty, because=BECAUSE, by=actor(town.street_officer, SEED.at))
+    assert str(duty.pk) in read_to_do(client)
 
 
 @pytest.mark.parametrize("kind", [kind for kind in COMPARED if kind not in WITHOUT_REPLY])

@@ -38,6 +38,8 @@ class _Undoing:
         for label, model_changes in self.changes.items():
             self.removed[apps.get_model(label)] |= set(model_changes["added"])
         obstacles = list(dict.fromkeys(self._find_obstacles()))
+        if acts := _name_rows({key for keys in self.removed.values() for key in keys}, self.since, acts_only=True):
+            raise _build_worked_on_error(acts)
         if obstacles:
             raise build_built_on_error(obstacles)
         for model, keys in self.removed.items():
@@ -62,7 +64,6 @@ class _Undoing:
                     unchecked_models.append(relation.related_model)
                 elif rows:
                     yield from _name_rows(rows, self.since)
-        yield from _name_rows({key for keys in self.removed.values() for key in keys}, self.since, acts_only=True)
 
     def _find_references(self, relation: Any, keys: Iterable[str]) -> set[str]:
         """Return the IDs of the rows that would still refer to the deleted rows `keys` through `relation`.
@@ -99,7 +100,7 @@ def refuse_later_acts(act: AuditEntry, verbs: Collection[str]) -> None:
     subjects = AuditSubject.objects.filter(entry=act.number).values("subject_id")
     later = AuditEntry.objects.filter(number__gt=act.number, verb__in=verbs, subject_id__in=subjects)
     if named := [_name_act(entry) for entry in later[:MOST_NAMED]]:
-        raise build_built_on_error(named)
+        raise _build_worked_on_error(named)
 
 
 def _name_act(act: AuditEntry) -> str:
@@ -159,6 +160,16 @@ def build_built_on_error(named: list[str]) -> Refused:
         N_("Undo or delete those first, or correct single rows on their pages."),
         code="undo.built-on",
         things=named[:MOST_NAMED] or ["…"],
+    )
+
+
+def _build_worked_on_error(acts: list[str]) -> Refused:
+    """Build the refusal to delete rows that have a history of their own, which no later undoing takes away."""
+    return Refused(
+        N_("This can no longer be undone as a whole, because people have since worked on its rows: {things}."),
+        N_("Correct or withdraw the wrong rows on their pages."),
+        code="undo.built-on",
+        things=acts,
     )
 
 

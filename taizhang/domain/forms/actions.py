@@ -128,7 +128,7 @@ def reopen_answers(*, sending: Sending, answer: Answer | None = None, because: s
     answers = answers.filter(pk=answer.pk) if answer else answers.missing()
     keys = dict(answers.values_list("pk", "organization_id"))
     answers.update(is_required=True, submitted_at=None, reopened_until=until, reopened_because=because)
-    details = {"because": because, "until": until, "organizations": len(keys)}
+    details = {"because": because, "until": until, "organizations": len(keys), "is_extension": answer is None}
     note(Note("forms.reopen", sending, by, form.organization_id, form.title, details, subjects=[form.pk, *keys]))
     _notify_audience(sending, until, list(keys.values()), by)
     return until

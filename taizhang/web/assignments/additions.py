@@ -239,12 +239,14 @@ def _describe_owed(duties: list[OwedAssignment]) -> Iterator[ToDo]:
     """
     for duty in sorted(duties, key=lambda duty: (duty.due_on, duty.pk)):
         what = Assignment(text=duty.text).shorten(LINE_LENGTH)
-        line = ToDo(what, _write_note(duty), f"/duties/{duty.pk}/", "flag", due_on=duty.due_on, about=duty.pk)
+        url = f"/duties/{duty.pk}/"
+        is_returned = bool(duty.returned_because)
+        line = ToDo(what, _write_note(duty), url, "flag", due_on=duty.due_on, urgent=is_returned, about=duty.pk)
         if duty.wants_file:
             yield replace(line, action=gettext("Send the file"))
         elif duty.wants_words:
             yield replace(line, action=pgettext("assignment", "Reply"))
-        elif duty.origin is Origin.DEMAND or duty.attachment_id or duty.returned_because or what != duty.text:
+        elif duty.origin is Origin.DEMAND or duty.attachment_id or is_returned or what != duty.text:
             yield replace(line, action=gettext("View details"))
         else:
             address = reverse("assignments:answer", args=[duty.pk])

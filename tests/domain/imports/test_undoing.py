@@ -138,6 +138,7 @@ def test_an_import_on_which_something_was_built_stays_and_after_thirty_days_noth
     with refused("undo.built-on") as refusal:
         undo_import(run=done, by=SEED)
     assert newcomer.name in str(refusal.value) and f"/history/?subject={newcomer.pk}" in str(refusal.value)
+    assert "Undo or delete" not in str(refusal.value)  # Changing the job back would not help.
     assert Person.objects.filter(born_on=BORN).count() == 2
 
     assert id_number(1, BORN) not in str(ImportUndo.objects.get().changes)

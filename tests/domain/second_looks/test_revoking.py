@@ -6,6 +6,7 @@ from itertools import count
 import pytest
 
 from taizhang.domain.cases.models import BatchAnswer, Verdict
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.records.actions.corrections import withdraw_correction
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.reviews import approve_records
@@ -69,6 +70,22 @@ def test_each_verdict_on_a_list_and_on_its_later_version_is_revoked_completely(t
     revoke(town, first_look)
     assert read_ledger(TODAY) == imported | {"corrections": listed["corrections"]}
     assert [*records(), *approvals()] == []
+
+
+def test_an_import_is_undone_once_all_that_was_built_on_it_is_undone(town):
+    run = send(town, [LECTURE])
+    first_look = judge(town, run)
+    second_look = judge(town, send(town, [MOVED]))
+    for undo in (
+        lambda: revoke(town, second_look),
+        lambda: withdraw_correction(correction=Correction.objects.waiting().get(), by=now(town.street_officer)),
+    ):
+        with refused("undo.built-on"):
+            undo_import(run=run, by=now(town.district_officer))
+        undo()
+    revoke(town, first_look)
+    undo_import(run=run, by=now(town.street_officer))
+    assert Activity.objects.get().submission.state == "withdrawn"
 
 
 def test_a_verdict_whose_correction_was_corrected_again_is_revoked_after_the_later_one(town):

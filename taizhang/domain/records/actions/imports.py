@@ -41,7 +41,7 @@ from taizhang.domain.records.imports.queries import (
     find_imported,
     find_with_entry_days,
 )
-from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim
+from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim, Correction
 from taizhang.domain.records.plan import LATE_DAYS
 from taizhang.domain.records.queries import RECORDED_STATES
 from taizhang.kernel.errors import N_, Refused, name_with_address
@@ -154,11 +154,11 @@ def _set_recording_day(records: ActivityQuerySet, day: date, *, accepted: bool) 
 
 
 def _refuse_built_on(records: ActivityQuerySet) -> None:
-    """Refuse if one of `records` was revised, or if a finding, verdict, appraisal or similar refers to it."""
-    is_changed = Exists(AuditEntry.objects.filter(subject_id=OuterRef("pk"), verb__in=CHANGING_VERBS))
-    is_used = is_referred_to() | Q(is_changed)
-    used = records.filter(is_used, submission__state__in=RECORDED_STATES).order_by("held_on", "id").first()
-    if used is not None:
+    """Refuse if one of `records` differs from what was imported, or if a request, verdict or similar refers to it."""
+    recorded = records.filter(submission__state__in=RECORDED_STATES).order_by("held_on", "id")
+    is_requested = Exists(Correction.objects.open().filter(activity=OuterRef("pk")))
+    is_used = is_referred_to(apart_from=["corrections"]) | Q(is_requested)
+    if used := recorded.filter(is_used).first() or _find_changed(recorded):
         raise Refused(
             N_("This import cannot be undone, because “{title}” of {held_on} has since been changed or built on."),
             N_("Undo that on the page of {record}, or return the wrong records one by one."),
@@ -167,3 +167,16 @@ def _refuse_built_on(records: ActivityQuerySet) -> None:
             held_on=used.held_on,
             record=name_with_address(used.title, f"/records/{used.pk}/"),
         )
+
+
+def _find_changed(records: ActivityQuerySet) -> Activity | None:
+    """Return the first of `records` that was revised, unless all its values were changed back."""
+    revisions = AuditEntry.objects.filter(verb__in=CHANGING_VERBS, subject_id__in=records.values("pk"))
+    imported: dict[tuple[UUID | None, str], object] = {}
+    present: dict[tuple[UUID | None, str], object] = {}
+    for key, details in revisions.order_by("number").values_list("subject_id", "details"):
+        for name, value in details["before"].items():
+            imported.setdefault((key, name), value)
+            present[key, name] = details["after"][name]
+    changed = {key for (key, name), value in imported.items() if present[key, name] != value}
+    return records.filter(pk__in=changed).first()

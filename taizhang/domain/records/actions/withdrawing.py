@@ -21,7 +21,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
 
 # Rows of these relations only check a record, so they do not prevent its withdrawal.
-CHECKING_RELATIONS = ("samples", "oddities", "recounts")
+CHECKING_RELATIONS = ("samples", "oddities", "recounts", "discarded_sheets")
 
 
 def withdraw_records(records: ActivityQuerySet, because: str, by: Actor) -> None:
@@ -42,12 +42,14 @@ def withdraw_records(records: ActivityQuerySet, because: str, by: Actor) -> None
 def is_referred_to(apart_from: Collection[str] = ()) -> Q:
     """Return the filter for records to which a finding, verdict, appraisal or similar row refers.
 
-    The relations named in `apart_from` are ignored.
+    The relations named in `apart_from` are ignored. So are the withdrawn rows, which a queryset's `active` leaves out.
     """
     is_used = Q()
     for relation in Activity._meta.related_objects:
         if relation.on_delete is models.PROTECT and relation.name not in (*CHECKING_RELATIONS, *apart_from):
-            is_used |= Q(pk__in=relation.related_model._default_manager.values(relation.field.name))
+            rows = relation.related_model._default_manager.all()
+            active = rows.active() if hasattr(rows, "active") else rows
+            is_used |= Q(pk__in=active.values(relation.field.name))
     return is_used
 
 

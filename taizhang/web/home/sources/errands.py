@@ -62,7 +62,7 @@ def _describe_forms(forms: list[WaitingForm]) -> Iterator[ToDo]:
         note = text % {"day": format_day(form.closes_on, "short")}
         url = reverse("form_answer", args=[form.pk])
         action = pgettext("inbox", "Fill in")
-        yield ToDo(form.title, note, url, "report", action, due_on=form.closes_on)
+        yield ToDo(form.title, note, url, "report", action, due_on=form.closes_on, urgent=bool(form.submitted_by_name))
 
 
 def list_readings(request: PageRequest, _desk: Desk) -> Iterator[Addition]:

@@ -42,4 +42,5 @@ CORE_KINDS = (
     findings.build_raising_kind(),
     findings.build_letters_kind(),
     forms.build_kind(),
+    forms.build_return_kind(),
 )
