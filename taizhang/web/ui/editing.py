@@ -37,8 +37,7 @@ from django.utils.crypto import salted_hmac
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
-from taizhang.core.cache_states import LOOKS
-from taizhang.core.models import AuditEntry
+from taizhang.web.ui.editors import REMEMBERED_SECONDS, Editor, Editors
 from taizhang.web.ui.http import UNPROCESSABLE, is_htmx
 from taizhang.web.ui.merging import Texts, Value, build_data, build_input
 from taizhang.web.ui.pages import PageRequest, render_page
@@ -48,10 +47,8 @@ SALT = "taizhang.web.editing"
 DIGEST_LENGTH = 12
 UNKNOWN = ["?"]  # This equals no digest, so that every difference counts as a conflict.
 VERSION = "#"  # Appended to an input's name, this is the key of the digest of its encrypted value.
-REMEMBERED_SECONDS = 3 * 24 * 3600  # As long as a browser keeps a draft.
 SAVED_STATUSES = (204, 302, 303)
 SHORT_LINES = 6  # For a text with more lines, a conflict shows only the lines that differ.
-MOST_EDITORS = 3
 
 type EditingView[**P] = Callable[Concatenate[PageRequest, P], HttpResponse]
 
@@ -118,6 +115,7 @@ class Conflict:
     # The value of the radio button that takes the other person's value. It is void once something else is typed into
     # the input.
     token: str
+    editor: Editor | None = None  # Who saved the other value, if that is known.
 
 
 class Edit:
@@ -145,6 +143,7 @@ class Edit:
         self.typed: list[Value] = []  # The inputs that this user changed.
         self.updated: list[Value] = []  # The inputs in which somebody else's change was taken over.
         self._sent = self.data
+        self._request = request
         self._now = request.by.at
         # `_page` is the baseline of the page that will be rendered, and `_shown` that of the submitted page.
         self._page = Baseline(token_urlsafe(9), self._now.isoformat())
@@ -168,22 +167,19 @@ class Edit:
         return signing.dumps(asdict(page), salt=SALT, compress=True)
 
     @cached_property
-    def editors(self) -> list[tuple[str, datetime]]:
-        """The people who changed the edited object since the page was opened, each with their last edit time."""
-        if self.subject is None:
-            return []
-        entries = AuditEntry.objects.involving(self.subject.pk).filter(at__gte=self._shown.since)
-        latest = entries.exclude(verb__in=LOOKS).values_list("actor_name").annotate(last=models.Max("at"))
-        return list(latest.order_by("-last")[:MOST_EDITORS])
+    def _editors(self) -> Editors | None:
+        return Editors(self._request, self.subject, self._shown.since) if self.subject else None
 
     def describe_typed(self) -> Texts:
         """Return a line "label: value" for each input that this user changed."""
         return [f"{item.label}{gettext(': ')}{item.describe(item.read(self._sent))}" for item in self.typed]
 
     def remember(self) -> None:
-        """Update the page's cached baseline with the inputs that this user has just saved."""
+        """Update the page's cached baseline with the inputs that this user has just saved, and note who saved them."""
         if self.typed:
             self._shown.remember({item.name: self._shown.hash(item, item.read(self._sent)) for item in self.typed})
+        if self.typed and self._editors:
+            self._editors.remember(item.name for item in self.typed)
 
     def _merge(self, item: Value) -> None:
         """Merge one input's submitted value with its stored value into `data`, or record a conflict."""
@@ -226,7 +222,8 @@ class Edit:
         their_words = item.describe(theirs)
         words = shorten(my_words, their_words), shorten(their_words, my_words)
         token = _build_token(self._page.hash(item, mine))
-        return Conflict(item.name, str(item.label), *words, self._name_choice(item), token)
+        editor = self._editors.find(item.name) if self._editors else None
+        return Conflict(item.name, str(item.label), *words, self._name_choice(item), token, editor)
 
 
 def edits[**P](view: EditingView[P]) -> EditingView[P]:

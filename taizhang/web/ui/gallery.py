@@ -235,7 +235,7 @@ def all_samples() -> dict[str, Any]:
         "rule": _sample_rule(),
         "sent": Plan({"subject": "", "basis": "年度计划"}, auto_id="sent_%s"),
         "short": SimpleNamespace(more=12),
-        "edit": SimpleNamespace(name="shown", baseline="", conflicts={"place": CONFLICT}, editors=[], updated=[]),
+        "edit": SimpleNamespace(name="shown", baseline="", conflicts={"place": CONFLICT}, updated=[]),
         **charts(),
     }
 

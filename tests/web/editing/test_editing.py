@@ -8,12 +8,15 @@ import pytest
 from django.db import connections
 from django.urls import reverse
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.models import SchemeDraft
 from taizhang.domain.inspections.models import Observation
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.registers.actions.entries.entries import remove_entry
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.web.assessments.schemes.content import value_at
+from taizhang.web.ui import editors
+from tests.domain.registers.offices import colleague
 from tests.support.factories import inspections, registers
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of, district
@@ -52,6 +55,20 @@ def test_a_conflict_names_both_values_and_who_saved_and_keeps_what_was_typed(tow
     assert all(words in question for words in ("测联", "测王", town.district_officer.person.name))
     assert street.keep_theirs().save().status_code == 303
     assert (contact(town), town.first.meeting_place, town.first.unit_name) == ("测联", "三楼", "汇金物业")
+
+
+@pytest.mark.parametrize("is_on_page", [True, False])
+def test_a_conflict_names_only_who_saved_that_value(town, tabs, monkeypatch, is_on_page):
+    street, office = tabs
+    # Either the form's own memory or the audit trail must be enough.
+    monkeypatch.setattr(*((editors, "_lists_field") if is_on_page else (editors.Editors, "remember")), lambda *_: False)
+    office.save({"contact_name": "测联"})
+    second = colleague(town, "wu", Role.OFFICE, town.street)
+    Tab(browser_of(second), DESCRIPTION, "contact_name").save({"meeting_place": "三楼"})
+    street.save({"contact_name": "测王", "meeting_place": "四楼"})
+    names = (town.district_officer.person.name, second.person.name)
+    named = {"测联" in question: [name for name in names if name in question] for question in street.conflicts}
+    assert named == {True: [names[0]], False: [names[1]]}
 
 
 def test_what_is_typed_after_the_question_counts_whatever_was_chosen(town, tabs):
