@@ -303,7 +303,17 @@ def get_step(request: PageRequest, key: UUID, permission: Permission) -> StepTak
     refusal = Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.step.unknown")
     step = first_or_refuse(StepTaken.objects.select_related("entry").filter(pk=key), refusal)
     get_entry(request, step.entry_id, permission, parties=permission is WRITE)
+    name_entry_in_address(request, step.entry_id)
     return step
+
+
+def name_entry_in_address(request: PageRequest, key: UUID) -> None:
+    """Count the entry `key` among the rows that the request's address names, so that a refusal tells who changed it.
+
+    An address may name only a step or a log row, whose changes are audited under their entry.
+    """
+    if request.resolver_match:
+        request.resolver_match.kwargs = {**request.resolver_match.kwargs, "entry": key}
 
 
 def get_waiting_step(request: PageRequest, key: UUID) -> StepTaken:

@@ -10,6 +10,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.parties import locate_parties
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.registers.lookups import name_entry_in_address
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -50,6 +51,7 @@ def get_received_step(request: PageRequest, key: UUID) -> StepTaken:
             N_("Open the list again. It may be out of date."),
             code="registers.entry.unknown",
         )
+    name_entry_in_address(request, taken.entry_id)
     if taken.removed_at is not None:
         raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
     return taken

@@ -12,7 +12,7 @@ from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.logs.rights import may_confirm
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.registers.lookups import WRITE, get_entry, hide_sealed
+from taizhang.web.registers.lookups import WRITE, get_entry, hide_sealed, name_entry_in_address
 from taizhang.web.ui.pages import PageRequest, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 
@@ -24,6 +24,7 @@ def get_log_row(request: PageRequest, key: UUID, permission: Permission = WRITE)
     refusal = Refused(N_("This row does not exist."), N_("Open the entry again."), code="registers.row.unknown")
     row: LogRow = first_or_refuse(LogRow.objects.filter(pk=key), refusal)
     row.entry = get_entry(request, row.entry_id, permission, parties=True)
+    name_entry_in_address(request, row.entry_id)
     return row
 
 
