@@ -1,10 +1,11 @@
 """Declare what is built on payments and receipts of dues: refunds, remittances and the month's record."""
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Sum
 
 from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
 from taizhang.core.stored_faults import note_faults
 from taizhang.domain.duties.seals import Seal
+from taizhang.domain.orgs.models import Membership, Person
 from taizhang.kernel.errors import N_
 from taizhang.modules.dues.actions.records import find_emptied_approvals, find_stale_records, update_records
 from taizhang.modules.dues.models import Collection, Payment, Remittance
@@ -48,6 +49,13 @@ def _match_unlocked(keys: set[str]) -> Q:
     return Q(Exists(lifted.filter(first_on__lte=OuterRef("held_on"), last_on__gte=OuterRef("held_on"))))
 
 
+def _find_payers_without_membership(among: Q) -> QuerySet[Person]:
+    """Find the people who have paid dues that were not refunded, but have never been members."""
+    totals = Payment.objects.active().values("person").annotate(total=Sum("amount")).filter(total__gt=0)
+    is_member = Exists(Membership.objects.filter(person=OuterRef("pk")))
+    return Person.objects.filter(among, ~is_member, Exists(totals.filter(person=OuterRef("pk"))))
+
+
 def _link_outgoings(overdraft: Overdraft) -> str:
     return f"/dues/accounts/{overdraft.code}/{'remittances' if overdraft.has_remitted else 'collections'}/"
 
@@ -61,6 +69,17 @@ declare(
         fault=N_("More dues were refunded than were paid. Have the branch withdraw the refund."),
         address=lambda refund: f"/dues/members/{refund.person_id}/",
         label=lambda refund: refund.person.name,
+    )
+)
+declare(
+    Dependant(
+        code="dues.payer-admitted",
+        bases=[Basis(Person, "pk", verbs=["people.undo-change"])],
+        find=_find_payers_without_membership,
+        policy=Refuse(N_("{rows} has already paid dues as a member."), N_("Withdraw or refund these dues first.")),
+        fault=N_("Dues were paid by somebody whose admission was undone. Have the branch withdraw them."),
+        address=lambda person: f"/dues/members/{person.pk}/",
+        label=lambda person: person.name,
     )
 )
 # Only what takes money out is a basis, so that a balance that an earlier release left negative can be repaired.

@@ -31,11 +31,12 @@ from taizhang.domain.registers.steps.meetings.choices import (
 from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.domain.registers.versions.supplied import find_supplied
 from taizhang.kernel.errors import Refused
+from taizhang.modules.dues.actions.payments import withdraw_payment
 from taizhang.web.registers.entries.step_lines import list_stages
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import acting, standing
-from tests.support.factories import access, orgs
+from tests.support.factories import access, dues, orgs
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
@@ -243,6 +244,17 @@ def test_only_an_office_approves_at_once_and_it_corrects_its_mistake_alone(town,
     assert Membership.objects.filter(person__name=NAME).exists()
     office = program_of(town.reloaded("street_officer"))
     assert office.decide(f"registers/steps/{proposal.pk}/confirmation", {"id": new()}).status_code == 200
+    assert not Membership.objects.filter(person__name=NAME).exists()
+
+
+def test_an_admission_is_not_undone_while_the_probationer_has_paid_dues(town, case):
+    office = acting(town.street_officer)
+    taken = take_step(entry=case, step="approved", on=DAY, by=office)
+    payment = dues.overpayment(Membership.objects.get(person__name=NAME).person, town.first)
+    with refused("dues.payer-admitted"):
+        undo_step(step=taken, because="填错", by=office)
+    withdraw_payment(payment=payment, by=SEED)
+    undo_step(step=taken, because="填错", by=office)
     assert not Membership.objects.filter(person__name=NAME).exists()
 
 
