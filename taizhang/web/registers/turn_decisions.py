@@ -106,7 +106,11 @@ def _describe_review(card: StepCard, show: Show, step_id: UUID | None) -> Decisi
 
 
 def _describe_answer(card: StepCard, show: Show) -> Decision | None:
-    return _add_facts(card.offer_answer(), card, show)
+    decision = _add_facts(card.offer_answer(), card, show)
+    if decision and (resubmission := card.describe_resubmission()):
+        content = TemplateFragment("registers/answers/resubmitted.html", {"resubmission": resubmission})
+        return replace(decision, content=content)
+    return decision
 
 
 def _add_facts(decision: Decision | None, card: StepCard, show: Show) -> Decision | None:

@@ -13,7 +13,7 @@ from taizhang.domain.procedures.transfers.actions.letters import update_letters
 from taizhang.domain.procedures.transfers.actions.moves import make_move, require_move, undo_move
 from taizhang.domain.procedures.transfers.checks import find_letter_doubts, find_transfer_faults
 from taizhang.domain.procedures.transfers.letters import find_reception_field
-from taizhang.domain.procedures.transfers.refusals import drop_settled_refusals
+from taizhang.domain.procedures.transfers.refusals import drop_settled_refusals, has_member_left
 from taizhang.domain.procedures.transfers.shapes import find_shape, is_about_transfers
 from taizhang.domain.procedures.transfers.turns import address_letters
 from taizhang.domain.registers.calculation.states import EntryState
@@ -22,7 +22,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.domain.registers.entries.rules import Values
 from taizhang.domain.registers.models import Entry, StepTaken, Turn
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import N_, Refused
 
 
 class TransferProcedure(RosterProcedure):
@@ -45,7 +45,14 @@ class TransferProcedure(RosterProcedure):
         super().apply_step(state, step, by)
 
     def undo_step(self, state: EntryState, taken: StepTaken, by: Actor) -> None:
-        """Move the member back if `taken` is a receipt. A receipt copied from older records has moved nobody."""
+        """Move the member back if `taken` is a receipt. A receipt copied from older records has moved nobody.
+
+        Refuse to reopen a letter that had failed if its member has left the sending branch since.
+        """
+        shape = find_shape(state.definition)
+        if shape and taken.step in shape.failures and has_member_left(state.entry, shape, by.on):
+            rule = N_("The member has already left this branch.")
+            raise Refused(rule, N_("Open the entry again."), code="registers.member-left")
         super().undo_step(state, taken, by)
         change = state.definition.steps[taken.step].membership
         if change and change.change is Change.MOVES and not taken.before_start:

@@ -53,6 +53,11 @@ class TransferShape:
         """Whether the register can record a member who arrives from outside the district."""
         return bool(self.origin and self.arrived)
 
+    @property
+    def failures(self) -> tuple[str, ...]:
+        """The codes of the steps that end a letter without moving its member."""
+        return self.refused, self.expired, self.withdrawn
+
     def find_direction(self, values: Mapping[str, Any]) -> Direction:
         """Return whether the transfer with the stored `values` goes into, out of, or stays inside the district."""
         if values.get(self.origin):

@@ -139,6 +139,18 @@ class Rights:
         """Return whether the user may take `step`, acting for the entry's owner or for the step's organisation."""
         return self.may_edit(entry, step.filled_by) or self._represents(find_party(entry, step))
 
+    def receives_member(self, entry: Entry) -> bool:
+        """Return whether the user acts for the organisation to which a step of `entry` transfers a member."""
+        fields = (step.receiver_field for step in entry.register.definition.steps.values() if step.receiver_field)
+        return any(self._represents(str(entry.values.get(code) or "")) for code in fields)
+
+    def may_withdraw(self, entry: Entry, step: StepDefinition) -> bool:
+        """Return whether the user may undo `step` while no office has approved it.
+
+        Besides those who may take it, the receiving branch may undo its acceptance of a member.
+        """
+        return self.may_take(entry, step) or (bool(step.receiver_field) and self.receives_member(entry))
+
     def may_enter(self, entry: Entry, column: FieldDefinition) -> bool:
         """Return whether the user may fill in the field `column` of `entry`.
 

@@ -15,6 +15,16 @@ def find_refusal(state: EntryState) -> StepTaken | None:
     return next((state.taken[code] for code in refusals if code in state.taken), None)
 
 
+def find_refused_attempt(state: EntryState, refusal: StepTaken) -> StepTaken | None:
+    """Return the waiting step whose return brought about the closing step `refusal`, or None if none did."""
+    for returned in reversed(state.returned):
+        step = state.definition.steps.get(returned.step)
+        was_waiting = not (returned.confirmed or returned.proposes)
+        if step and step.if_returned == refusal.step and was_waiting and returned.returned_at == refusal.at:
+            return returned
+    return None
+
+
 def find_open_refusal(state: EntryState) -> StepTaken | None:
     """Return the step in which an entry was refused, if its sender has not dealt with the refusal yet.
 

@@ -36,7 +36,7 @@ from taizhang.domain.registers.calculation.step_order import (
 )
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Interval, StepDefinition
-from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.entries.rights import Rights, refuse_not_filler
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.procedure import find_effective_day, find_part, find_procedure
@@ -366,7 +366,8 @@ def require_undoable(state: EntryState, taken: StepTaken, by: Actor) -> Closure 
     closure = next((candidate for candidate in closures.get(state.entry.pk, ()) if candidate.taken == taken), None)
     # No office has approved the step, so it is enough to be allowed to take it.
     if closure is None or not closure.was_confirmed:
-        rights.require_step(state.entry, step)
+        if not rights.may_withdraw(state.entry, step):
+            raise refuse_not_filler(step.label, step.filled_by)
         # Undoing another person's step also needs the right to fill in the fields that the step requires.
         if not (step.party or step.owner) and taken.by_person_id not in (None, by.person_id):
             rights.require(find_filler(state.definition, step), organization_id, step.label)

@@ -251,9 +251,10 @@ def _find_sender(state: EntryState, step: StepDefinition, owners: Owners) -> Own
     """Return the organisation that must revise a returned step.
 
     A step that was recorded on behalf of an office, or that changes a membership, goes back to the entry's
-    organisation.
+    organisation. The reception of a member within the district goes back to the receiving branch.
     """
-    return owners.find_nearest(state, None) if step.owner or step.membership else owners.find(state, step)
+    is_keepers = (step.owner or step.membership) and not find_receiver(state, step)
+    return owners.find_nearest(state, None) if is_keepers else owners.find(state, step)
 
 
 def _find_row_turns(states: Sequence[EntryState]) -> dict[UUID, list[Turn]]:

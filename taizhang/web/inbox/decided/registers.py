@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from django.db.models import Exists, OuterRef, Q
+from django.db.models.fields.json import KeyTextTransform
 from django.urls import reverse
 
 from taizhang.core.language import in_words
@@ -13,6 +14,7 @@ from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, la
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.steps.progress import find_undoable
+from taizhang.domain.registers.steps.refusals import find_refusal
 from taizhang.web.past_decisions import (
     APPROVED,
     COMPLETED,
@@ -52,8 +54,11 @@ def _select(request: PageRequest) -> Q:
     """
     removals = AuditEntry.objects.filter(verb=REMOVAL, subject_id=OuterRef("subject_id"), at__gt=OuterRef("at"))
     is_undone = Exists(removals.filter(details__step=OuterRef("details__step")))
-    is_return = Exists(StepTaken.objects.filter(entry=OuterRef("subject_id"), returned_at=OuterRef("at")))
-    is_current = ~Q(is_undone, verb__in=(CONFIRMATION, STEP)) & (~Q(verb=REMOVAL) | is_return)
+    steps = StepTaken.objects.filter(entry=OuterRef("subject_id"), step=KeyTextTransform("step", OuterRef("details")))
+    # A step whose return was undone is in effect again.
+    is_in_effect = Q(Exists(steps.filter(at=OuterRef("at"), removed_at=None)), verb=STEP)
+    is_return = Exists(steps.filter(returned_at=OuterRef("at")))
+    is_current = (~Q(is_undone, verb__in=(CONFIRMATION, STEP)) | is_in_effect) & (~Q(verb=REMOVAL) | is_return)
     return is_current & is_about(find_readable_entries(request).filter(removed_at=None))
 
 
@@ -73,9 +78,24 @@ def _describe(request: PageRequest, acts: Sequence[AuditEntry]) -> Iterator[Matt
 
 
 def _find_undoing(act: AuditEntry, state: EntryState, rights: Rights) -> UndoLink | None:
-    taken = state.taken.get(act.details.get("step", "")) if act.verb in (CONFIRMATION, STEP) else None
-    if taken is None or act.at != (taken.since or taken.at) or state.correction or taken not in find_undoable(state):
+    taken = _find_step(act, state)
+    if taken is None or state.correction or taken not in find_undoable(state):
         return None
-    if not rights.may_take(state.entry, state.definition.steps[taken.step]):
+    if not (rights.may_take(state.entry, state.definition.steps[taken.step]) or rights.receives_member(state.entry)):
         return None
     return UndoLink(reverse("registers:undoing", args=[taken.pk]), REGISTER_REASON)
+
+
+def _find_step(act: AuditEntry, state: EntryState) -> StepTaken | None:
+    """Return the step that `act` recorded or confirmed, or the refusal that its return brought about, or None.
+
+    The result is also None if somebody has confirmed or corrected the step since.
+    """
+    code = act.details.get("step", "")
+    if act.verb == REMOVAL:
+        refusal = find_refusal(state)
+        return refusal if refusal and refusal.at == act.at else None
+    if act.verb == STEP and state.waiting and (state.waiting.step, state.waiting.at) == (code, act.at):
+        return state.waiting
+    taken = state.taken.get(code) if act.verb in (CONFIRMATION, STEP) else None
+    return taken if taken and act.at == (taken.since or taken.at) else None

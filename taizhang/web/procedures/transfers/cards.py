@@ -27,6 +27,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.procedures.transfers.letters import Letter, find_completion_day, is_arrival, list_letters
+from taizhang.domain.procedures.transfers.refusals import find_refused_letter, has_member_left
 from taizhang.domain.procedures.transfers.shapes import Direction
 from taizhang.domain.procedures.transfers.turns import RECEIVE
 from taizhang.domain.registers.calculation.states import EntryState
@@ -36,13 +37,14 @@ from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.closures import Reviewers
 from taizhang.domain.registers.steps.remarks import label_step
 from taizhang.domain.registers.steps.sentences import Sentence
-from taizhang.domain.registers.values.links import read_uuids
+from taizhang.domain.reviews.resubmissions import Resubmission
 from taizhang.web.decisions import Act, AnswerButton, Decision, TemplateFragment
 from taizhang.web.orgs.people.additions import membership_context
 from taizhang.web.procedures.roster.cards import RosterCard
 from taizhang.web.procedures.transfers.forms import DIRECTION, REPLACES
 from taizhang.web.procedures.transfers.lookups import get_shape, is_only_receiver, is_receiver
 from taizhang.web.registers.entries.answers import build_answer_form, build_decision
+from taizhang.web.registers.entries.resubmissions import describe_replaced_entry, describe_resubmitted_step
 from taizhang.web.registers.entries.step_card import Facts
 from taizhang.web.registers.entries.step_forms import DayForm, StepForm
 from taizhang.web.ui.formats import format_day
@@ -110,15 +112,12 @@ class TransferCard(RosterCard):
     @cached_property
     def _has_member_left(self) -> bool:
         """Whether the member no longer belongs to the entry's organisation today."""
-        members = read_uuids([self.state.entry.values.get(self.shape.member, "")]).values()
-        stays = Membership.objects.on(self.request.today).filter(person__in=members)
-        return not stays.filter(organization=self.state.entry.organization_id).exists()
+        return has_member_left(self.state.entry, self.shape, self.request.today)
 
     @property
     def may_reissue(self) -> bool:
         """Whether the current user can replace this letter, because it was refused, withdrawn or has expired."""
-        shape = self.shape
-        has_failed = not self.state.taken.keys().isdisjoint((shape.refused, shape.expired, shape.withdrawn))
+        has_failed = not self.state.taken.keys().isdisjoint(self.shape.failures)
         is_void = has_failed or bool(self.letter and self.letter.has_expired)
         return self.may_edit and is_void and not self._has_member_left
 
@@ -159,12 +158,15 @@ class TransferCard(RosterCard):
         """Check whether the current user can undo the recorded step `taken`.
 
         An arrival from outside the district cannot be undone here, because it is corrected on the roster. A letter's
-        refusal, expiry or withdrawal cannot be undone once the member has left the sending branch.
+        refusal, expiry or withdrawal cannot be undone once the member has left the sending branch. A user who is
+        asked to confirm the reception refuses it instead.
         """
         shape = self.shape
         if taken.step == shape.arrived or not super().may_undo(taken):
             return False
-        return not (taken.step in (shape.refused, shape.expired, shape.withdrawn) and self._has_member_left)
+        if taken == self.state.waiting and self.answer and not self.may_edit:
+            return False
+        return not (taken.step in shape.failures and self._has_member_left)
 
     def find_day_form(self, taken: StepTaken) -> DayForm | None:
         """Return the form for correcting the date of the recorded step `taken`.
@@ -221,6 +223,15 @@ class TransferCard(RosterCard):
         if self._needs_committee:
             effect = gettext("The member comes from another committee, so yours must confirm the reception.")
         return build_decision(self.state, effect, None, form)
+
+    def describe_resubmission(self) -> Resubmission | None:
+        """Return why the step that the user answers was sent back, or else why the previous letter was refused."""
+        if self.answer is None or self.letter is None:
+            return None
+        if resubmission := describe_resubmitted_step(self, self.answer.taken):
+            return resubmission
+        refused = find_refused_letter(self.letter)
+        return describe_replaced_entry(refused, self.state) if refused else None
 
     def adapt_form(self, form: StepForm) -> None:
         """Make the form of the receipt step require the date on which the destination received the member.

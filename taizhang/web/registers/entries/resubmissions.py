@@ -12,6 +12,7 @@ from taizhang.domain.registers.decisions.resubmissions import compare_attempts, 
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.models import LogRow, StepTaken
+from taizhang.domain.registers.steps.refusals import find_refusal
 from taizhang.domain.registers.steps.returns import find_last_row_return, find_last_step_return
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.written_texts import is_same
@@ -25,9 +26,12 @@ from taizhang.web.ui.formats import NOTHING, format_day
 def list_resubmissions(card: StepCard) -> list[tuple[str, Resubmission]]:
     """List the resubmitted steps that the user may approve or send back, each after its name.
 
-    An entry of which nothing was ever sent back costs no query.
+    A procedure's own answer form comes first, and has no name. Otherwise an entry of which nothing was ever sent back
+    costs no query.
     """
     state = card.state
+    if answered := card.describe_resubmission():
+        return [("", answered)]
     if not state.returned:
         return []
     waiting = [taken for taken in (state.waiting, state.correction) if taken and card.may_decide(taken)]
@@ -68,6 +72,20 @@ def describe_resubmitted_step(card: StepCard, taken: StepTaken) -> Resubmission 
         differences.append(Difference(in_words(state.definition.steps[other.step].label), "", format_day(other.on)))
     reply = "" if taken.proposes else find_reply(taken)
     return Resubmission(returned.removed_because, returned.returned_by_name, returned.returned_at, differences, reply)
+
+
+def describe_replaced_entry(refused: EntryState, state: EntryState) -> Resubmission | None:
+    """Return why the entry `refused` was rejected, and how the entry `state` that replaces it differs."""
+    refusal = find_refusal(refused)
+    if refusal is None:
+        return None
+    differences = list(_compare_values(state, state.definition.typed_fields, refused.entry.values, state.entry.values))
+    for code, taken in state.taken.items():
+        earlier = refused.taken.get(code)
+        if earlier and earlier.on != taken.on and code in state.definition.steps:
+            label = in_words(state.definition.steps[code].label)
+            differences.append(Difference(label, format_day(earlier.on), format_day(taken.on)))
+    return Resubmission(refusal.note, refusal.by_name, refusal.at, differences)
 
 
 def describe_resubmitted_row(state: EntryState, row: LogRow) -> Resubmission | None:

@@ -49,6 +49,7 @@ from taizhang.domain.registers.steps.sentences import Sentence, Standing, descri
 from taizhang.domain.registers.steps.storage_places import list_storage_places, read_note
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.validation import missing_from
+from taizhang.domain.reviews.resubmissions import Resubmission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.decisions import Act, Decision
 from taizhang.web.registers.entries.decisions import find_concealed_steps
@@ -258,7 +259,7 @@ class StepCard:
         # one without an author, or one that belongs to a party or an owner.
         is_author = step.party or step.owner or taken.by_person_id in (None, self.request.account.person_id)
         filler = None if is_author else find_filler(self.state.definition, step)
-        return self.rights.may_take(self._entry, step) and self.rights.may_fill(filler, self._entry.organization_id)
+        return self.rights.may_withdraw(self._entry, step) and self.rights.may_fill(filler, self._entry.organization_id)
 
     @property
     def may_edit(self) -> bool:
@@ -331,6 +332,10 @@ class StepCard:
 
         This is a hook that a procedure's subclass may override.
         """
+        return None
+
+    def describe_resubmission(self) -> Resubmission | None:
+        """Return why the matter of `offer_answer` was sent back or refused before, and what has changed since."""
         return None
 
     def list_omitted_fields(self, step: StepDefinition) -> Collection[str]:

@@ -83,6 +83,11 @@ def test_a_return_confirms_only_the_step_that_it_brings_about(works):
     assert StepTaken.objects.get(confirmed_for=reviewer) == standing(works.lamp, "dropped")
     assert StepTaken.objects.waiting().get().entry == works.hedge
 
+    undo_step(step=standing(works.lamp, "dropped"), because="点错", by=SEED)
+
+    assert standing(works.lamp, "mended") == mended and get_submission(mended).state == "submitted"
+    assert works.lamp.turns.filter(subject_id=mended.pk).get().kind == "confirm_step"
+
 
 def test_the_entries_that_name_a_renamed_organisation_follow_it_unless_their_register_was_withdrawn(works):
     renamed = branch(works.street, name="汇金一支部")

@@ -141,7 +141,8 @@ def update_letters(states: Sequence[EntryState], by: Actor) -> None:
     """
     letters = list_letters(states)
     _link_members(letters)
-    notify_receivers([state.entry for state in states], letters, by)
+    unanswered = [letter for letter in letters if not letter.state.waiting]
+    notify_receivers([state.entry for state in states], unanswered, by)
     for letter in letters:
         if letter.issue and letter.issue.at == by.at and not letter.issue.before_start:
             _end_replaced_letters(letter, letter.issue.on, by)

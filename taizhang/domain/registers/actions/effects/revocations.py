@@ -14,6 +14,7 @@ from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
 from taizhang.domain.registers.actions.effects.progress import load_state, update_progress
+from taizhang.domain.registers.actions.effects.recalls import recall_return
 from taizhang.domain.registers.actions.effects.submissions import decide, remove_step
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.catalogue.sealing import label_openly
@@ -21,6 +22,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.procedure import find_procedure
+from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.offices import is_recorded_by_owner
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.turns.notifications import notify_undone
@@ -40,12 +42,14 @@ def undo_last_step(state: EntryState, taken: StepTaken, because: str, by: Actor)
 def _revoke(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
     """Revoke or withdraw a step, and notify the people concerned.
 
-    Revoking a step that was reviewed and confirmed counts as sending it back, which gives time to correct it.
+    Revoking a step that was reviewed and confirmed counts as sending it back, which gives time to correct it. A
+    branch that has itself received a member has reviewed nobody's work.
     """
     step = state.definition.steps[taken.step]
     if not taken.confirmed:
         decide(taken, Move.WITHDRAW, by)
-    was_submitted = bool(step.review) and not is_recorded_by_owner(step, taken)
+    is_own_reception = find_receiver(state, step) and not taken.confirmed_by_name
+    was_submitted = bool(step.review) and not (is_own_reception or is_recorded_by_owner(step, taken))
     cancel_step(state, taken, because, by, is_returned=taken.confirmed and was_submitted)
     notify_undone(taken, by)
 
@@ -53,7 +57,8 @@ def _revoke(state: EntryState, taken: StepTaken, because: str, by: Actor) -> Non
 def cancel_step(state: EntryState, taken: StepTaken, because: str, by: Actor, *, is_returned: bool = False) -> None:
     """Cancel a confirmed or waiting step, undo its effects, and reopen its duty.
 
-    The change is audited and reported to subscribed API clients. `is_returned` marks the step as sent back.
+    The change is audited and reported to subscribed API clients. `is_returned` marks the step as sent back. If the
+    step came about because another was sent back, that one waits for its review again.
     """
     taken.entry = state.entry
     if taken.confirmed:
@@ -62,6 +67,7 @@ def cancel_step(state: EntryState, taken: StepTaken, because: str, by: Actor, *,
     note(Note("registers.unstep", state.entry, by, details={"step": taken.step, "because": because}))
     report_step(state.entry, taken, StepState.UNDONE, by)
     reopen_duty(taken, by)
+    recall_return(state, taken, by)
 
 
 def reopen_duty(taken: StepTaken, by: Actor) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from uuid import UUID
 
 from taizhang.core.actor import Actor
-from taizhang.core.bulk import update_many
+from taizhang.core.bulk import insert_many, update_many
 from taizhang.core.undo.row_log import log_rows
 from taizhang.domain.duties.actions.decisions import await_review
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, find_deadline_key
@@ -16,6 +16,7 @@ from taizhang.domain.reviews.actions.submit import submit
 from taizhang.domain.reviews.actions.transitions import apply_move
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import Move
 
 
@@ -52,7 +53,7 @@ def get_submission(taken: StepTaken) -> Submission:
 
 
 def decide(taken: StepTaken, move: Move, by: Actor, because: str = "") -> None:
-    """Approve, return or withdraw a waiting step's submission, as `move` says, and withdraw the notices about it."""
+    """Apply the review `move` to a step's submission, and withdraw the notices that the step is waiting."""
     with log_rows():
         apply_move(submission_id=get_submission(taken).pk, move=move, because=because, by=by)
     withdraw_waiting_notices(taken)
@@ -72,6 +73,15 @@ def remove_step(taken: StepTaken, because: str, by: Actor, *, is_returned: bool 
     if taken.confirmed:
         for proposal in StepTaken.objects.proposals().filter(reopens=taken):
             withdraw_step(proposal, because, by)
+
+
+def copy_step(taken: StepTaken, **columns: object) -> StepTaken:
+    """Store and return a copy of a step and its files, with the given `columns` changed."""
+    old_columns = {field.attname: getattr(taken, field.attname) for field in taken._meta.concrete_fields}
+    copy = StepTaken(**{**old_columns, "id": uuid7(), **columns})
+    insert_many(StepTaken, [copy])
+    copy.files.set(taken.files.all())
+    return copy
 
 
 def withdraw_step(taken: StepTaken, because: str, by: Actor) -> None:

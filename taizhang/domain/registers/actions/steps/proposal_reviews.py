@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from taizhang.core.actions import Note, attempt, note
 from taizhang.core.actor import Actor
-from taizhang.core.bulk import insert_many
 from taizhang.core.reasons import REGISTER_REASON
 from taizhang.core.undo.row_log import log_rows
 from taizhang.domain.registers.actions.effects.checks import require_checks
@@ -20,7 +19,7 @@ from taizhang.domain.registers.actions.effects.proposals import (
     withdraw_request,
 )
 from taizhang.domain.registers.actions.effects.revocations import reopen_duty, undo_last_step
-from taizhang.domain.registers.actions.effects.submissions import remove_step
+from taizhang.domain.registers.actions.effects.submissions import copy_step, remove_step
 from taizhang.domain.registers.actions.entries.entries import apply_corrections, mark_entries_removed
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.entries.rights import Rights
@@ -31,7 +30,6 @@ from taizhang.domain.registers.steps.rules import require_undoable
 from taizhang.domain.registers.turns.corrections import notify_redated
 from taizhang.domain.registers.turns.notifications import notify_confirmed, notify_returned
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.ids import uuid7
 
 
 def propose_revocation(state: EntryState, closure: Closure, because: str, by: Actor) -> StepTaken:
@@ -82,13 +80,10 @@ def replace_step(taken: StepTaken, by: Actor, **columns: object) -> StepTaken:
 
     Views of past days still show the old step.
     """
-    old_columns = {field.attname: getattr(taken, field.attname) for field in taken._meta.concrete_fields}
-    successor = StepTaken(**{**old_columns, "id": uuid7(), "since": by.at, **columns})
+    in_effect = copy(taken)
     remove_step(taken, "", by)
     reopen_duty(taken, by)
-    insert_many(StepTaken, [successor])
-    successor.files.set(taken.files.all())
-    return successor
+    return copy_step(in_effect, **{"since": by.at, **columns})
 
 
 def decline_proposal(state: EntryState, proposal: StepTaken, because: str, by: Actor) -> None:
