@@ -130,7 +130,7 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
     Notice.objects.all().delete()
     work.send_back(because=BECAUSE, by=actor(course.reviewer, SEED.at))
     if kind is kinds.form:  # The other returns answer a line, and test_decisions_wait.py finds them under done.
-        assert "已退回" in browser_of(course.reviewer).get("/inbox/?view=done").text
+        assert "/forms/sendings/" in browser_of(course.reviewer).get("/inbox/?view=done").text
     notice = Notice.objects.get(person=course.submitter.person)
     to_do = read_to_do(client)
     assert work.address in to_do or notice.link in to_do or str(notice.pk) in to_do

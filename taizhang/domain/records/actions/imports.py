@@ -21,7 +21,7 @@ from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.issuing import issue_months
 from taizhang.domain.records.actions.outcomes import update_duty_outcomes
 from taizhang.domain.records.actions.points import update_record_points
-from taizhang.domain.records.actions.records import submit_records
+from taizhang.domain.records.actions.records import Snapshot, submit_records, take_snapshot
 from taizhang.domain.records.actions.reviews import ApprovalResult, approve_records
 from taizhang.domain.records.actions.source_changes import (
     correct_listed,
@@ -47,7 +47,6 @@ from taizhang.domain.records.queries import RECORDED_STATES
 from taizhang.kernel.errors import N_, Refused, name_with_address
 
 UNDOING_REASON = N_("The import of this record was undone.")
-CHANGING_VERBS = ("records.revise",)
 
 
 @action
@@ -171,12 +170,15 @@ def _refuse_built_on(records: ActivityQuerySet) -> None:
 
 def _find_changed(records: ActivityQuerySet) -> Activity | None:
     """Return the first of `records` that was revised, unless all its values were changed back."""
-    revisions = AuditEntry.objects.filter(verb__in=CHANGING_VERBS, subject_id__in=records.values("pk"))
-    imported: dict[tuple[UUID | None, str], object] = {}
-    present: dict[tuple[UUID | None, str], object] = {}
-    for key, details in revisions.order_by("number").values_list("subject_id", "details"):
-        for name, value in details["before"].items():
-            imported.setdefault((key, name), value)
-            present[key, name] = details["after"][name]
-    changed = {key for (key, name), value in imported.items() if present[key, name] != value}
-    return records.filter(pk__in=changed).first()
+    revisions = AuditEntry.objects.filter(verb="records.revise").order_by("number")
+    for activity in records.filter(Exists(revisions.filter(subject_id=OuterRef("pk")))):
+        imported: Snapshot = {}
+        revised: Snapshot = {}
+        for details in revisions.filter(subject_id=activity.pk).values_list("details", flat=True):
+            imported = details["before"] | imported
+            revised |= details["after"]
+        # A snapshot lacks the lines of the roll, which only the revisions tell.
+        present = revised | take_snapshot(activity)
+        if any(present[name] != value for name, value in imported.items()):
+            return activity
+    return None
