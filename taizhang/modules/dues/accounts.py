@@ -116,6 +116,11 @@ def find_receiver(place: Placement, on: date) -> Placement | None:
     return next((above for above in reversed(ancestors(place, on)) if above.kind in REVIEWING), None)
 
 
+def list_sender_kinds(*, is_district: bool) -> Collection[Kind]:
+    """List the kinds of organisation that remit their dues to the district, or to another committee."""
+    return (Kind.STREET, Kind.UNIT) if is_district else BRANCHES
+
+
 def find_senders(place: Placement, on: date) -> list[Placement]:
     """Find the organisations that remit their dues to the committee `place`, in the order of the tree.
 
@@ -123,7 +128,7 @@ def find_senders(place: Placement, on: date) -> list[Placement]:
     """
     if place.kind not in REVIEWING:
         return []
-    kinds = (Kind.STREET, Kind.UNIT) if place.kind == Kind.DISTRICT else BRANCHES
+    kinds = list_sender_kinds(is_district=place.kind == Kind.DISTRICT)
     begun = Placement.objects.filter(starts_on__lte=on)
     later = begun.filter(organization=OuterRef("organization"), starts_on__gt=OuterRef("starts_on"))
     places = begun.under(place.path).filter(~Exists(later), kind__in=kinds)

@@ -1,21 +1,30 @@
-"""Show remittances and requests for dues relief as pending decisions, on the to-do page and the account page."""
+"""Show remittances, left-over dues and requests for relief as decisions, on the to-do page and the account page."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any
 
-from django.db.models import F, QuerySet
+from django.db.models import DateTimeField, Exists, F, QuerySet, Subquery
+from django.db.models.functions import Cast
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.reviews.resubmissions import Difference, Resubmission
 from taizhang.kernel.dues.amounts import format_yuan
 from taizhang.modules.dues import labels
 from taizhang.modules.dues.entries import ANSWER
 from taizhang.modules.dues.lookups import APPROVE, REMIT
 from taizhang.modules.dues.models import Relief, Remittance, State
-from taizhang.modules.dues.queries import find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
+from taizhang.modules.dues.queries import (
+    find_left_over,
+    find_reliefs_to_decide,
+    find_remittances_to_confirm,
+    with_lapse,
+)
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision
 from taizhang.web.ui.formats import format_day
@@ -23,7 +32,7 @@ from taizhang.web.ui.pages import PageRequest
 
 
 def register_kinds(tables: tuple[str, ...]) -> None:
-    """Register remittances and requests for dues relief as kinds of decision on the to-do list.
+    """Register remittances, dues that are left over and requests for relief as kinds of decision on the to-do list.
 
     `tables` names the database tables that their queries read.
     """
@@ -35,8 +44,17 @@ def register_kinds(tables: tuple[str, ...]) -> None:
         describe_remittances,
         action=_("Confirm receipt"),
     )
+    left_over = DecisionKind(
+        "left-over-dues",
+        _("Dues of merged or closed organisations"),
+        (APPROVE,),
+        select_left_over,
+        describe_left_over,
+        action=_("Confirm receipt"),
+    )
     reliefs = DecisionKind("reliefs", _("Relief from dues"), (APPROVE,), select_reliefs, describe_reliefs)
     register_kind(remittances, order=40, reads=tables)
+    register_kind(left_over, order=40, reads=tables)
     register_kind(reliefs, order=40, reads=tables)
 
 
@@ -44,6 +62,14 @@ def select_remittances(decider: Decider) -> QuerySet[Any, Any]:
     """Select the remittances whose arrival `decider` can confirm."""
     remittances = find_remittances_to_confirm(decider.office_id, decider.person_id, decider.on)
     return remittances.select_related("receiver").annotate(since=F("recorded_at"))
+
+
+def select_left_over(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the placements of the merged or closed organisations whose dues `decider` can take over."""
+    committees = Placement.objects.on(decider.on).filter(organization=decider.office_id, kind__in=REVIEWING)
+    senders = find_left_over(decider.path, decider.on, is_district=decider.is_district).filter(Exists(committees))
+    office_code = Subquery(committees.values("organization__code"))
+    return senders.annotate(since=Cast(F("ends_on") + ONE_DAY, DateTimeField()), office_code=office_code)
 
 
 def select_reliefs(decider: Decider) -> QuerySet[Any, Any]:
@@ -73,6 +99,21 @@ def describe_remittances(_request: PageRequest, remittances: Sequence[Any]) -> I
             author=remittance.recorded_by_name,
             remarks=[central.format(amount=format_yuan(remittance.central))] if remittance.central else [],
             find_resubmission=partial(_find_resubmission, remittance),
+        )
+
+
+def describe_left_over(_request: PageRequest, senders: Sequence[Any]) -> Iterator[Decision]:
+    """Yield a to-do `Decision` for taking over the dues that each merged or closed organisation still holds."""
+    confirm = AnswerButton(gettext("Confirm receipt"), "accept", needs_reason=False)
+    for sender in senders:
+        url = reverse("dues:takeover", args=[sender.office_code])
+        yield Decision(
+            who=sender.name,
+            what=gettext("{amount} yuan of dues left over").format(amount=format_yuan(sender.held)),
+            url=reverse("dues:account", args=[sender.office_code]),
+            effect=gettext("Merged or closed; this is what it still held. Confirm it when the money has arrived."),
+            since=sender.since,
+            form=AnswerForm(url, [confirm], {"sender": sender.organization.code}, reason_name=""),
         )
 
 

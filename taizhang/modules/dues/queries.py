@@ -4,12 +4,16 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import DecimalField, Exists, Func, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models.functions import Coalesce
 
-from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.orgs.past_places import ended_before
 from taizhang.domain.orgs.waiting import find_ended
+from taizhang.kernel.dues.amounts import ZERO
+from taizhang.modules.dues.accounts import list_sender_kinds
 from taizhang.modules.dues.members import has_lapsed
-from taizhang.modules.dues.models import Relief, Remittance, State
+from taizhang.modules.dues.models import Payment, Relief, Remittance, State
 
 # Money that is passed up goes to whichever committee is above the sender at the time.
 SAME_WAY = Q(is_return=OuterRef("is_return")) & (Q(is_return=False) | Q(receiver=OuterRef("receiver")))
@@ -45,3 +49,23 @@ def find_disputed(organization_id: UUID) -> QuerySet[Remittance]:
     sent = Remittance.objects.active().filter(organization=organization_id)
     again = sent.filter(SAME_WAY, pk__gt=OuterRef("pk"), recorded_at__date__gte=OuterRef("decided_on"))
     return sent.filter(~Exists(again), state=State.DECLINED)
+
+
+def find_left_over(path: str, on: date, *, is_district: bool) -> QuerySet[Any]:
+    """Find the ended organisations that still hold dues for the committee at `path`, each annotated with `held`.
+
+    No entry is dated in the future, so today's balance needs no booking days, unlike that of `load_accounts`.
+    """
+    key = OuterRef("organization")
+    remittances = Remittance.objects.active()
+    paid = _sum_amounts(Payment.objects.active().filter(organization=key))
+    received = _sum_amounts(remittances.filter(receiver=key, state=State.ACCEPTED))
+    sent = _sum_amounts(remittances.filter(organization=key).exclude(state=State.DECLINED))
+    ended = Placement.objects.under(path).filter(ended_before(on), kind__in=list_sender_kinds(is_district=is_district))
+    senders: QuerySet[Any] = ended.annotate(held=paid + received - sent)
+    return senders.filter(held__gt=0).select_related("organization")
+
+
+def _sum_amounts(rows: QuerySet[Any]) -> Coalesce:
+    total = Func("amount", function="SUM", output_field=DecimalField())
+    return Coalesce(Subquery(rows.order_by().values(total=total)), Value(ZERO))

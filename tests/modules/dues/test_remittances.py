@@ -6,11 +6,14 @@ from decimal import Decimal
 
 import pytest
 
+from taizhang.core.actions import last_entry_number
+from taizhang.core.unseen import UNSEEN
 from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.actions.checks import check_day, check_positive
 from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.models import Remittance
 from taizhang.modules.dues.queries import find_disputed, find_remittances_to_confirm
+from tests.modules.attempts import attempt
 from tests.modules.dues.steps import (
     BY,
     TODAY,
@@ -23,6 +26,8 @@ from tests.modules.dues.steps import (
     merge_first_branch,
     send,
 )
+from tests.support.scenarios.district import actor, browser_of
+from tests.support.to_do import decide, list_rows
 
 pytestmark = pytest.mark.slow
 
@@ -159,6 +164,31 @@ def test_only_its_own_committee_takes_over_from_a_branch_once_after_it_has_ended
     taken = take_over(funded)
     assert (taken.amount, taken.central) == (100, 0)
     assert find_refusal(take_over, funded) == "nothing-left"
+
+
+def test_what_an_ended_branch_still_holds_is_a_line_of_its_committee_until_that_amount_is_taken_over(funded, settings):
+    settings.TODAY = TODAY
+    confirm(send(funded.first, 30))
+    confirm(send(funded.street, 5, to=funded.first))
+    decline(send(funded.first, 7))
+    payments.withdraw_collection(collection=give(funded.member.person, 11), by=BY)
+    waiting = send(funded.first, 20)
+    office, district = browser_of(funded.street_officer), browser_of(funded.district_officer)
+    assert list_left_over(office) == []
+    merge_first_branch(funded)
+    assert (load_total(funded.first).held, list_left_over(district)) == (55, [])
+    assert list_left_over(office) == ["确认收到：结存党费55.00元"]
+
+    on_old_page = replace(actor(funded.district_officer), seen=last_entry_number())
+    decline(waiting)
+    takeover = {"organization_id": funded.street.pk, "sender_code": "HJ1"}
+    assert attempt(remittances.take_over_dues, **takeover, by=on_old_page) == UNSEEN
+    decide(office, "确认收到：结存党费75.00元", "确认收到")
+    assert (load_total(funded.first).held, list_left_over(office)) == (0, [])
+
+
+def list_left_over(browser) -> list[str]:
+    return [title for title in list_rows(browser) if "结存" in title]
 
 
 def test_undoing_a_takeover_withdraws_it_and_no_other_remittance(funded):

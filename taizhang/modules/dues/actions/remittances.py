@@ -21,6 +21,7 @@ from taizhang.modules.dues.accounts import (
     find_booking_day,
     find_first_open_day,
     find_receiver,
+    find_remittances,
     find_senders,
     load_accounts,
 )
@@ -39,7 +40,7 @@ from taizhang.modules.dues.actions.checks import (
 )
 from taizhang.modules.dues.deciders import find_remittance_obstacles, is_on_receiving_side, sender_error
 from taizhang.modules.dues.entries import RemittanceEntry
-from taizhang.modules.dues.models import Remittance, State
+from taizhang.modules.dues.models import Collection, Remittance, State
 
 
 @action
@@ -114,8 +115,11 @@ def take_over_dues(*, organization_id: UUID, sender_code: str, by: Actor) -> Rem
         decided_on=by.on,
         decided_by_name=by.name,
     ).sign(by)
+    # The amount is calculated, so the actor must have seen each entry that adds up to it.
+    collections = Collection.objects.filter(organization=key).values_list("pk", flat=True)
+    entries = [*collections, *find_remittances(key).values_list("pk", flat=True)]
     remittance.save(force_insert=True)
-    note(Note("dues.confirm", remittance, by))
+    note(Note("dues.confirm", remittance, by, rests_on=entries))
     return remittance
 
 

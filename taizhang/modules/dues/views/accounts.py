@@ -1,7 +1,6 @@
 """Pages of an organisation's dues account: balance, pending decisions, remittances and yearly statement."""
 
 from datetime import date
-from decimal import Decimal
 from types import SimpleNamespace
 from typing import Any
 from uuid import UUID
@@ -25,7 +24,14 @@ from taizhang.modules.dues.accounts import (
 )
 from taizhang.modules.dues.actions import remittances
 from taizhang.modules.dues.deciders import is_on_receiving_side
-from taizhang.modules.dues.decisions import describe_reliefs, describe_remittances, select_reliefs, select_remittances
+from taizhang.modules.dues.decisions import (
+    describe_left_over,
+    describe_reliefs,
+    describe_remittances,
+    select_left_over,
+    select_reliefs,
+    select_remittances,
+)
 from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.forms import RemittanceForm, ReturnForm
 from taizhang.modules.dues.lookups import (
@@ -169,7 +175,7 @@ def _render_account(request: PageRequest, place: Placement) -> HttpResponse:
         "statement": list_items(place, account),
         "lower": lower,
         "departed": set() if is_current else _find_departed(request, lower),
-        "left_over": _list_left_over(lower, on) if is_current and may(request, APPROVE, place) else [],
+        "left_over": _find_left_over(request, place, lower) if is_current and may(request, APPROVE, place) else [],
         "incoming": _find_incoming(request, place) if is_current and context["remits"] else [],
         "requests": _find_requests(request, place) if is_current and may(request, APPROVE, place) else [],
         **(_count_members(place, on) if is_current and context["collects"] else {}),
@@ -195,8 +201,10 @@ def _find_departed(request: PageRequest, lower: list[tuple[Placement, Account]])
     return {row.organization_id for row, _account in lower} - {row["organization_id"] for row in reached}
 
 
-def _list_left_over(lower: list[tuple[Placement, Account]], on: date) -> list[tuple[Placement, Decimal]]:
-    return [(row, account.total.held) for row, account in lower if not row.holds(on) and account.total.held > 0]
+def _find_left_over(request: PageRequest, place: Placement, lower: list[tuple[Placement, Account]]) -> list[Decision]:
+    if all(row.holds(request.today) for row, _account in lower):
+        return []
+    return list(describe_left_over(request, list(select_left_over(Decider.of(request, place)).order_by("path"))))
 
 
 def _find_incoming(request: PageRequest, place: Placement) -> list[Decision]:
