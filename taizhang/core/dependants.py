@@ -75,6 +75,10 @@ class Refuse:
     rule: str
     remedy: str
 
+    def build_refusal(self, dependant: Dependant, rows: Sequence[Any]) -> Refused:
+        """Build the refusal that names the `rows` of `dependant`."""
+        return Refused(self.rule, self.remedy, code=dependant.code, rows=dependant.name_rows(rows))
+
 
 @dataclass(frozen=True, slots=True)
 class Ask:
@@ -117,6 +121,13 @@ class Dependant:
     fault: str = ""
     finds_only_faults: bool = True
 
+    def find_touched(self, changes: Changes, notes: Sequence[Note]) -> list[Any]:
+        """Find the rows whose basis an action has touched, and which no longer holds."""
+        among = Q()
+        for basis in self.bases:
+            among |= basis.build_filter(changes, notes)
+        return list(dict.fromkeys(self.find(among))) if among else []
+
     def name_rows(self, rows: Sequence[Any]) -> list[str]:
         """Name `rows` for a message, each with its address if it has one."""
         names = []
@@ -140,13 +151,20 @@ def enforce_dependants(changes: Changes, notes: list[Note], **_signal: Any) -> N
         dependant, rows = found
         policy = dependant.policy
         if isinstance(policy, Refuse):
-            raise Refused(policy.rule, policy.remedy, code=dependant.code, rows=dependant.name_rows(rows))
+            raise policy.build_refusal(dependant, rows)
         if isinstance(policy, Ask):
             names = dependant.name_rows(rows)
             report_doubts([Doubt(policy.rule, policy.remedy, code=dependant.code, rows=names, count=len(rows))])
         with consequences(changes, notes):
             policy.update(rows, notes[-1].by)
         updated.update((dependant.code, row) for row in rows)
+
+
+def refuse_for_dependants(notes: Sequence[Note]) -> None:
+    """Raise the refusal that would end an action with `notes`. A dry run calls this, because it never ends."""
+    for dependant in DEPENDANTS.values():
+        if isinstance(dependant.policy, Refuse) and (rows := dependant.find_touched({}, notes)):
+            raise dependant.policy.build_refusal(dependant, rows)
 
 
 def _find_next(
@@ -157,11 +175,6 @@ def _find_next(
     Refusals come first, so that nobody answers a question in vain.
     """
     for dependant in sorted(DEPENDANTS.values(), key=lambda each: not isinstance(each.policy, Refuse)):
-        among = Q()
-        for basis in dependant.bases:
-            among |= basis.build_filter(changes, notes)
-        if not among:
-            continue
-        if rows := [row for row in dict.fromkeys(dependant.find(among)) if (dependant.code, row) not in updated]:
+        if rows := [row for row in dependant.find_touched(changes, notes) if (dependant.code, row) not in updated]:
             return dependant, rows
     return None

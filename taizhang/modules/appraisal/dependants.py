@@ -4,15 +4,18 @@ from collections.abc import Sequence
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
-from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
+from taizhang.core.dependants import Ask, Basis, Dependant, Follow, Refuse, declare
 from taizhang.domain.assessments.models import SchemeVersion, SchemeWithdrawal
 from taizhang.domain.orgs.names import name_organization
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_
 from taizhang.kernel.workflow import State
+from taizhang.modules.appraisal.attendance import find_contradicted_lines, has_lost_headcount
 from taizhang.modules.appraisal.duty_results import update_appraisal_duties
-from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, ScoreRound
+from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, AppraisalQuerySet, ScoreRound
+from taizhang.modules.appraisal.rules import can_appraise
 
 WITHDRAWN = Basis(Activity, "activity", verbs=["records.withdraw"])
 SUBMITTED_AGAIN = Basis(Activity, "activity", verbs=["records.revise"])
@@ -24,9 +27,35 @@ def find_grades_without_record(among: Q) -> QuerySet[Appraisal]:
     One is left out if other grades are announced for that year, so that a branch which earlier versions allowed to
     announce twice can withdraw one of the two.
     """
-    has_grades = Exists(AppraisalLine.objects.filter(appraisal=OuterRef("pk")).exclude(grade=""))
     is_replaced = Exists(_select_same_year(Appraisal.objects.active().exclude(announced_at=None)))
-    return _find_announced(among).filter(has_grades, ~is_replaced, activity__submission__state=State.WITHDRAWN)
+    return _find_graded(among).filter(~is_replaced, activity__submission__state=State.WITHDRAWN)
+
+
+def find_grades_of_other_gathering(among: Q) -> list[Appraisal]:
+    """Find the announced grades whose record is no longer that of an appraisal for their year."""
+    appraisals = _find_graded(among).active().select_related("activity")
+    return [appraisal for appraisal in appraisals if not can_appraise(appraisal.activity, appraisal.year)]
+
+
+def find_grades_of_other_attendees(among: Q) -> list[Appraisal]:
+    """Find the announced grades that contradict the attendance which their record has just been given."""
+    return [
+        appraisal
+        for appraisal in _find_graded(among).select_related("activity")
+        if find_contradicted_lines(appraisal).filter(is_probationary=False).exists() or has_lost_headcount(appraisal)
+    ]
+
+
+def find_sheets_grading_absentees(among: Q) -> list[Appraisal]:
+    """Find the open sheets with a grade for a member whom the record has just marked as away."""
+    sheets = Appraisal.objects.filter(among, announced_at=None).select_related("activity")
+    return [sheet for sheet in sheets if find_contradicted_lines(sheet).exclude(grade="").exists()]
+
+
+def find_lines_to_update(among: Q) -> list[AppraisalLine]:
+    """Find the rows without a grade that contradict the revised attendance."""
+    appraisals = Appraisal.objects.filter(among).select_related("activity")
+    return [line for appraisal in appraisals for line in find_contradicted_lines(appraisal).filter(grade="")]
 
 
 def find_rivals(among: Q) -> QuerySet[Appraisal]:
@@ -45,6 +74,24 @@ def _select_same_year(appraisals: QuerySet[Appraisal]) -> QuerySet[Appraisal]:
 
 def _find_announced(among: Q) -> QuerySet[Appraisal]:
     return Appraisal.objects.filter(among).exclude(announced_at=None)
+
+
+def _find_graded(among: Q) -> AppraisalQuerySet:
+    has_grades = Exists(AppraisalLine.objects.filter(appraisal=OuterRef("pk")).exclude(grade=""))
+    return Appraisal.objects.filter(among, has_grades).exclude(announced_at=None)
+
+
+def _update_participation(lines: Sequence[AppraisalLine], by: Actor) -> None:
+    for line in lines:
+        line.takes_part = not line.takes_part
+        line.grade = ""
+    AppraisalLine.objects.bulk_update(lines, ["takes_part", "grade"])
+    for appraisal in dict.fromkeys(line.appraisal for line in lines):
+        note(Note("appraisals.save", appraisal, by))
+
+
+def _clear_grades(sheets: Sequence[Appraisal], by: Actor) -> None:
+    _update_participation([line for sheet in sheets for line in find_contradicted_lines(sheet).exclude(grade="")], by)
 
 
 def _update_duties(appraisals: Sequence[Appraisal], by: Actor) -> None:
@@ -72,6 +119,58 @@ declare(
         fault=N_("Grades were announced, but their record is withdrawn. Have the branch submit it again."),
         address=_build_address,
         label=_name_with_branch,
+    )
+)
+declare(
+    Dependant(
+        code="appraisal.other-gathering",
+        bases=[Basis(Activity, "activity", verbs=["records.revise", "records.restore-values"])],
+        find=find_grades_of_other_gathering,
+        policy=Refuse(
+            N_("Announced grades rest on this record: {rows}."),
+            N_("It must stay an appraisal of members, held in the appraised year or the next."),
+        ),
+        fault=N_("Grades were announced, but their record is no appraisal for that year. Have the branch correct it."),
+        address=_build_address,
+        label=_name_with_branch,
+    )
+)
+declare(
+    Dependant(
+        code="appraisal.other-attendees",
+        bases=[SUBMITTED_AGAIN],
+        find=find_grades_of_other_attendees,
+        policy=Refuse(
+            N_("Announced grades rest on who attended: {rows}."),
+            N_("First correct the grades of the members whose attendance is wrong, and then change the record."),
+        ),
+        address=_build_address,
+        label=_name_with_branch,
+        finds_only_faults=False,
+    )
+)
+declare(
+    Dependant(
+        code="appraisal.graded-absentees",
+        bases=[SUBMITTED_AGAIN],
+        find=find_sheets_grading_absentees,
+        policy=Ask(
+            N_("Members who are now marked as away already have a grade in {rows}."),
+            N_("If you go on, these grades are cleared."),
+            _clear_grades,
+        ),
+        address=_build_address,
+        label=_name_with_branch,
+        finds_only_faults=False,
+    )
+)
+declare(
+    Dependant(
+        code="appraisal.taking-part",
+        bases=[SUBMITTED_AGAIN],
+        find=find_lines_to_update,
+        policy=Follow(_update_participation),
+        finds_only_faults=False,
     )
 )
 declare(

@@ -73,6 +73,11 @@ def is_appraisal(activity: Activity) -> bool:
     return not find_appraisal_shares(activity.held_on).keys().isdisjoint(activity.institutions)
 
 
+def can_appraise(activity: Activity, year: int) -> bool:
+    """Check whether a gathering was recorded as an appraisal, on a day on which `year` can be appraised."""
+    return is_appraisal(activity) and year in list_years(activity.held_on)
+
+
 def count_quota(activity: Activity, lines: Sequence[AppraisalLine]) -> Quota:
     """Return the `Quota` of excellent grades for a gathering's appraisal `lines`, under the rules of its day."""
     shares = find_appraisal_shares(activity.held_on)

@@ -65,4 +65,5 @@ def test_each_answer_names_declared_dependants_or_gives_a_reason():
 
 def test_each_fault_that_needs_a_person_is_described_and_linked_for_the_office():
     for dependant in DEPENDANTS.values():
-        assert isinstance(dependant.policy, Follow) or (dependant.fault and dependant.address), dependant.code
+        needs_person = dependant.finds_only_faults and not isinstance(dependant.policy, Follow)
+        assert not needs_person or (dependant.fault and dependant.address), dependant.code

@@ -13,8 +13,9 @@ from uuid import UUID
 
 from django.utils.timezone import localdate
 
-from taizhang.core.actions import action, attempt
+from taizhang.core.actions import action, attempt, list_pending_notes
 from taizhang.core.actor import Actor, system_actor
+from taizhang.core.dependants import refuse_for_dependants
 from taizhang.core.language import in_site_language
 from taizhang.domain.duties.actions.decisions import drop_decisions, from_decisions, revise_decisions
 from taizhang.domain.duties.models import Duty
@@ -52,7 +53,10 @@ class ApprovedRecord:
 def try_correction(*, activity: Activity, entry: RecordEntry, stated_at: datetime, by: Actor) -> CorrectionDifference:
     """Return what correcting `activity` to `entry` would change, by doing so and rolling it back."""
     with attempt():
-        return correct_record(activity=activity, entry=entry, stated_at=stated_at, by=system_actor(by.at, by.channel))
+        system = system_actor(by.at, by.channel)
+        difference = correct_record(activity=activity, entry=entry, stated_at=stated_at, by=system)
+        refuse_for_dependants(list_pending_notes("records.revise"))
+        return difference
 
 
 @action

@@ -98,6 +98,7 @@ def announce_grades(*, appraisal: Appraisal, by: Actor) -> Appraisal:
         return current
     appraisal = lock_sheet(appraisal)
     _lock_record(appraisal.activity, NOT_WITHDRAWN)
+    _require_year(appraisal.activity, appraisal.year, N_("Correct the day in the record, or discard the sheet."))
     lines = list(appraisal.lines.on_roll())
     if appraisal.ballot and appraisal.ballot.stage != BallotStage.CLOSED:
         raise Refused(
@@ -186,12 +187,7 @@ def lock_sheet(appraisal: Appraisal) -> Appraisal:
 
 def _require_appraisal(activity: Activity, year: int) -> None:
     _lock_record(activity, ACTIVE_STATES)
-    if year not in list_years(activity.held_on):
-        raise Refused(
-            N_("An appraisal is for the year in which it is held, or for the year before."),
-            N_("Choose from the list."),
-            code="appraisal.year",
-        )
+    _require_year(activity, year, N_("Choose from the list."))
     if other := Appraisal.objects.filter(activity=activity).first():
         raise Refused(
             N_("The branch already has an appraisal for {year}."),
@@ -199,6 +195,12 @@ def _require_appraisal(activity: Activity, year: int) -> None:
             code="appraisal.twice",
             year=str(other.year),
         )
+
+
+def _require_year(activity: Activity, year: int, remedy: str) -> None:
+    if year not in list_years(activity.held_on):
+        rule = N_("An appraisal is for the year in which it is held, or for the year before.")
+        raise Refused(rule, remedy, code="appraisal.year")
 
 
 def _lock_record(activity: Activity, states: Collection[State]) -> None:

@@ -1,5 +1,12 @@
 - references: [appraisal.Appraisal.activity]
-  declared: [appraisal.duties, appraisal.graded, appraisal.twice]
+  declared:
+    - appraisal.duties
+    - appraisal.graded
+    - appraisal.graded-absentees
+    - appraisal.other-attendees
+    - appraisal.other-gathering
+    - appraisal.taking-part
+    - appraisal.twice
 - references: [appraisal.ScoreRound.scheme]
   declared: [member-scores.scheme-in-use]
 - references: [appraisal.DiscardedSheet.activity]
