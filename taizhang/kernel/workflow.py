@@ -50,7 +50,10 @@ class State(StrEnum):
 
 
 class Move(StrEnum):
-    """A transition in the workflow of a review. `REOPEN` undoes an approval, and `RECALL` undoes a return."""
+    """A transition in the workflow of a review.
+
+    `REOPEN` undoes an approval. `RECALL` undoes a return, or the withdrawal of returned work.
+    """
 
     SUBMIT = N_("submit")
     RETURN = N_("return")

@@ -9,13 +9,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, fields
 from datetime import date
 from enum import Enum, auto
-from functools import cache, reduce
+from functools import cache
 from itertools import chain
-from operator import or_
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Model, Q, QuerySet
+from django.db.models import Model, QuerySet
 from django.db.models.functions import JSONObject
 from django.urls import reverse
 from pydantic import TypeAdapter
@@ -228,6 +227,7 @@ class AssessedPeriod:
 
 
 home_page: Slot[Desk] = Slot()
+members_without_post: Slot[None] = Slot()  # Its lines are the to-do list of a user who has no desk.
 gathering_page: Slot[Activity] = Slot()
 organization_page: Slot[Placement] = Slot()
 register_page: Slot[Register] = Slot()
@@ -236,14 +236,6 @@ duty_page: Slot[Duty] = Slot()
 assignment_page: Slot[Assignment] = Slot()  # Its lines link to the assignment's origin.
 year_end_page: Slot[OfficeYear] = Slot()
 assessment_page: Slot[AssessedPeriod] = Slot()  # Its lines are things to resolve before results are published.
-# Conditions on the records that are part of a module's matter. That matter's line stands for them on the to-do list.
-parts_of_matters: list[Q] = []
-
-
-def is_part_of_matter() -> Q:
-    """Build the condition that a record needs no to-do line of its own. See `parts_of_matters`."""
-    load_extensions()
-    return reduce(or_, parts_of_matters, Q())
 
 
 def offer_once_used(line: ToDo, model: type[Model]) -> Lookup[Counted]:

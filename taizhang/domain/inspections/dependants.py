@@ -10,7 +10,8 @@ from taizhang.domain.inspections.findings.models import Finding
 from taizhang.domain.inspections.visits.models import Recount, Visit
 from taizhang.domain.records.actions.reviews import recall_record
 from taizhang.domain.records.false_records import FalseRecord
-from taizhang.domain.records.models import Activity, Draft
+from taizhang.domain.records.models import Activity
+from taizhang.domain.records.returns import is_edited_since_return
 from taizhang.kernel.errors import N_
 from taizhang.kernel.workflow import State
 
@@ -36,9 +37,8 @@ def find_cleared_returns(among: Q) -> QuerySet[Activity]:
     A record that its recorder has begun to change stays with them.
     """
     is_false = Exists(FalseRecord.objects.active().filter(activity=OuterRef("pk")))
-    is_edited = Exists(Draft.objects.filter(pk=OuterRef("pk"), updated_at__gt=OuterRef("submission__decided_at")))
     returned = Activity.objects.filter(submission__state=State.RETURNED, false_records__at=F("submission__decided_at"))
-    return returned.filter(among, ~is_false, ~is_edited)
+    return returned.filter(among, ~is_false, ~is_edited_since_return())
 
 
 def recall_returns(records: Sequence[Activity], by: Actor) -> None:

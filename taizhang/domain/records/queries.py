@@ -12,11 +12,12 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import starmap
 from typing import Self
 from uuid import UUID
 
 from django.db import connection
-from django.db.models import Subquery
+from django.db.models import Exists, OuterRef, Subquery
 from django.db.models.functions import Coalesce
 
 from taizhang.core.actor import Actor
@@ -38,6 +39,7 @@ from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.lateness import load_late_shares
 from taizhang.domain.records.measures import NOT_GATHERED
 from taizhang.domain.records.models import ACTIVE_STATES, Activity, ActivityQuerySet, Decision
+from taizhang.domain.records.sources import find_parts_of_matters, is_part_of_matter
 from taizhang.domain.reviews.actions.transitions import Skipped
 from taizhang.domain.reviews.models import Submission
 from taizhang.domain.reviews.rules import find_next_state
@@ -295,9 +297,14 @@ def preview_approvals(submission_ids: Iterable[UUID], by: Actor, doubtful: Colle
 def _split_approvable(submission_ids: Iterable[UUID], by: Actor) -> tuple[list[UUID], list[Skipped]]:
     """Split `submission_ids` into those that `by` may approve in bulk, and the skipped ones with their reasons."""
     possible = []
-    skipped = []
     authority = Authority(by, Permission.RECORDS_REVIEW)
-    for submission in Submission.objects.filter(pk__in=list(submission_ids)):
+    is_part = Exists(Activity.objects.filter(is_part_of_matter(by.on), submission=OuterRef("pk")))
+    submissions = list(Submission.objects.filter(pk__in=list(submission_ids)).annotate(is_part=is_part))
+    parts = find_parts_of_matters([submission.pk for submission in submissions if submission.is_part], by)
+    skipped = list(starmap(Skipped, parts.items()))
+    for submission in submissions:
+        if submission.is_part:
+            continue
         try:
             find_next_state(submission, Move.APPROVE, "", authority)
             possible.append(submission.pk)

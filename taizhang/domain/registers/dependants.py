@@ -11,7 +11,7 @@ from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_
 from taizhang.domain.registers.models import StepTaken
 
 # After an action with one of these verbs, a gathering's record may no longer support the step that cites it.
-RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall")
+RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall", "records.restore")
 
 
 def _find_citing_steps(among: Q) -> QuerySet[StepTaken]:

@@ -129,12 +129,14 @@ class Step(AppendOnly):
 
 
 def find_return(submission: Submission | None) -> Step | None:
-    """Return the submission's last step if that step sent it back or revoked its approval, and otherwise None."""
+    """Return the step that sent a returned submission back, or the last step if it revoked the approval, or None."""
     if submission is None:
         return None
-    if submission.state == State.RETURNED or (submission.state == State.SUBMITTED and submission.round > 1):
+    if submission.state == State.RETURNED:
+        return submission.steps.filter(move=Move.RETURN).last()
+    if submission.state == State.SUBMITTED and submission.round > 1:
         step = submission.steps.latest("at", "id")
-        return step if step.move in (Move.RETURN, Move.REOPEN) else None
+        return step if step.move == Move.REOPEN else None
     return None
 
 

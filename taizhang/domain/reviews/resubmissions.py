@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.workflow import Move
+from taizhang.kernel.workflow import Move, State
 
 UNCHANGED = "reviews.unchanged"
 
@@ -50,5 +50,6 @@ def find_last_return(submission: Submission | None) -> Step | None:
     """Return the step that last sent a submission back, or None if it was revoked or an approval has followed."""
     if submission is None:
         return None
-    step: Step | None = submission.steps.filter(move__in=(Move.RETURN, Move.RECALL, Move.APPROVE)).last()
+    decisions = submission.steps.filter(move__in=(Move.RETURN, Move.RECALL, Move.APPROVE))
+    step: Step | None = decisions.exclude(before=State.WITHDRAWN).last()
     return step if step and step.move == Move.RETURN else None

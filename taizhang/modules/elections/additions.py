@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import urlencode
 from uuid import UUID
 
-from django.db.models import Count, F, Q, QuerySet, Value
+from django.db.models import Count, F, OuterRef, Q, QuerySet, Subquery, Value
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
@@ -18,16 +18,18 @@ from taizhang.domain.access import policy
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.recurrence.occurrence import Every
 from taizhang.modules.elections.choices import Contest, ElectionStage
 from taizhang.modules.elections.grounds import list_grounds
 from taizhang.modules.elections.lookups import REVIEW, VIEW, WRITE, find_own_elections, may
 from taizhang.modules.elections.models import Candidate, Election, Exclusion
+from taizhang.modules.elections.phones import is_asked_as_scrutineer
 from taizhang.modules.elections.terms import is_due, is_overdue, with_terms
 from taizhang.web.additions import Addition, Lookup, OfficeYear, Section, ToDo
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.ui.desk import Desk, DeskView
-from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest, within
 
 ICON = "people"
@@ -57,6 +59,8 @@ class OwnTermRow:
     election_id: UUID | None
     election_on: date | None
     election_stage: ElectionStage | None
+    record_id: UUID | None
+    returned_because: str | None  # Why the result was last sent back.
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +81,12 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 
 
 def _select_own_term(place_id: UUID, on: date) -> QuerySet[Any, Any]:
-    return with_terms(Placement.objects.filter(pk=place_id)).filter(is_due(on) | Q(election_id__isnull=False))
+    elections = Election.objects.under_way().filter(organization=OuterRef("organization"))
+    terms: QuerySet[Any, Any] = with_terms(Placement.objects.filter(pk=place_id)).annotate(
+        record_id=Subquery(elections.values("activity")),
+        returned_because=Subquery(elections.values(because=last_return_reason("activity__submission"))),
+    )
+    return terms.filter(is_due(on) | Q(election_id__isnull=False))
 
 
 def _select_terms_below(path: str, on: date) -> QuerySet[Any, Any]:
@@ -149,13 +158,24 @@ def _describe_elections(elections: list[ElectionRow]) -> Iterator[ToDo]:
 def _describe_own(request: PageRequest, place: Placement, terms: list[OwnTermRow]) -> Iterator[ToDo]:
     for term in terms:
         if term.election_id and term.election_on and term.election_stage:
-            yield from _describe_elections([ElectionRow(term.election_id, term.election_on, term.election_stage)])
+            [line] = _describe_elections([ElectionRow(term.election_id, term.election_on, term.election_stage)])
+            yield _show_whose_turn(replace(line, about=term.record_id or line.about), term)
         elif ends_on := term.term_ends_on:
             title = gettext("The term ended on {day}") if ends_on < request.on else gettext("The term ends on {day}")
             note = gettext("It is time to prepare the election.")
             url = build_opening_url(place.organization.code)
             line = ToDo(title.format(day=format_day(ends_on)), note, url, ICON, gettext("Prepare the election"))
             yield replace(line, due_on=ends_on, meets=_list_term_codes(request.on))
+
+
+def _show_whose_turn(line: ToDo, term: OwnTermRow) -> ToDo:
+    """Move the line of a submitted election off its organisation's list, and give a returned one its reason."""
+    if term.election_stage is ElectionStage.SUBMITTED:
+        return replace(line, section=Section.OTHERS)
+    if term.election_stage is ElectionStage.RETURNED:
+        note = gettext("Sent back: %(because)s") % {"because": shorten_reason(term.returned_because or "")}
+        return replace(line, note=note, action=gettext("Revise"), urgent=True, section=Section.ALERT)
+    return line
 
 
 def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
@@ -179,7 +199,12 @@ def list_own_lines(request: PageRequest) -> Iterator[Line]:
         day = format_day(election.held_on)
         url = f"{reverse('elections:own')}?election={election.pk}"
         near = request.on if election.has_open_vote else election.confirmed_on or election.held_on
-        yield Line(label, day, url, note, is_done=is_done, day=near)
+        line = Line(label, day, url, note, is_done=is_done, day=near)
+        has_vote = election.has_open_vote or election.has_printed_codes
+        if has_vote and is_asked_as_scrutineer(election, request.account.person, request.today):
+            action = pgettext("ballot", "Close voting") if election.has_open_vote else pgettext("ballot", "Open voting")
+            line = replace(line, action=action, is_urgent=True)
+        yield line
 
 
 def _build_vote_line() -> Line:

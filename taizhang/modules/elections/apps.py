@@ -18,9 +18,9 @@ class ElectionsConfig(AppConfig):
     def provide_record_sources(self) -> None:
         """Register the records that elections generate."""
         from taizhang.domain.records.sources import register_source
-        from taizhang.modules.elections.models import RECORD_SOURCE
+        from taizhang.modules.elections import record_source
 
-        register_source("elections", RECORD_SOURCE)
+        register_source("elections", record_source.build_source())
 
     def provide_results(self) -> None:
         """Register the outcome that an election duty requires before it counts as met."""

@@ -23,6 +23,7 @@ from taizhang.modules.elections.lookups import REVIEW
 from taizhang.modules.elections.models import STAGE_CONDITIONS, Candidate, Election
 from taizhang.modules.elections.proceedings import load_proceedings
 from taizhang.modules.elections.progress import list_all_warnings
+from taizhang.modules.elections.record_source import STAGE_VERBS
 from taizhang.web.access.verbs import get_verb_label
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
@@ -52,7 +53,6 @@ def describe_result(
     form = AnswerForm(
         reverse("elections:confirmation", args=[election.pk]),
         answers if may_return else answers[:1],
-        hidden={"seen": SimpleLazyObject(lambda: proceedings.digest)},
         reason_name="because" if may_return else "",
         max_length=REVIEW_REASON.max_length,
     )
@@ -85,7 +85,7 @@ def _find_resubmission(election: Any) -> Resubmission | None:
     entries = AuditEntry.objects.about(election.pk)
     last_return = entries.filter(verb="elections.return").values_list("number", flat=True).last()
     later = entries.filter(number__gt=last_return) if last_return else entries.filter(at__gt=step.at)
-    steps = later.exclude(verb__in=(*HARMLESS_VERBS, "elections.submit", "elections.withdraw", ASSIGNING))
+    steps = later.exclude(verb__in=(*HARMLESS_VERBS, *STAGE_VERBS, ASSIGNING))
     changes = [Difference(entry.actor_name, "", get_verb_label(entry.verb)) for entry in steps]
     if earlier := entries.filter(verb=ASSIGNING).exclude(pk__in=later).last():
         changes += _compare_posts(earlier.details.get("posts", {}), election.posts or {})

@@ -1,22 +1,21 @@
 """Register what elections add to other pages and to the search box."""
 
-from django.db.models import Q
-
 from taizhang.modules.elections import additions, asking, decisions, past_decisions, vote_lines
 from taizhang.web.additions import (
     OWN_FACTS,
     gathering_page,
     home_page,
+    members_without_post,
     organization_page,
-    parts_of_matters,
     year_end_page,
 )
 from taizhang.web.me.cards import register_lines, register_sheets
 
 home_page.register("election votes", vote_lines.list_votes, order=9, reads=OWN_FACTS)
+home_page.register("scrutinized votes", vote_lines.list_scrutinized_votes, order=9, reads=OWN_FACTS)
+members_without_post.register("scrutinized votes", vote_lines.list_scrutinized_votes, order=9)
 home_page.register("elections", additions.add_to_home, order=10, reads=OWN_FACTS)
 decisions.register_results()
-parts_of_matters.append(Q(election__isnull=False, election__confirmed_on=None, election__cancelled_on=None))
 gathering_page.register("elections", additions.add_to_gathering, order=10)
 organization_page.register("elections", additions.add_to_organization, order=10)
 year_end_page.register("elections", additions.add_to_year_end, order=10)

@@ -46,16 +46,20 @@ class ElectionQuerySet(PlacedQuerySet["Election"]):
         return self.annotate(stage=Case(*stages, default=Value(ElectionStage.PREPARING.value)))
 
     def with_open_vote(self) -> Self:
-        """Annotate `has_open_vote`: whether phones can vote at this moment."""
-        rounds = ElectionRound.objects.filter(election=OuterRef("pk"), ballot__stage=BallotStage.OPEN)
-        return self.annotate(has_open_vote=Exists(rounds))
+        """Annotate `has_open_vote`: whether phones can vote now, and `has_printed_codes`: whether they are about to."""
+        rounds = ElectionRound.objects.filter(election=OuterRef("pk"))
+        return self.annotate(
+            has_open_vote=Exists(rounds.filter(ballot__stage=BallotStage.OPEN)),
+            has_printed_codes=Exists(rounds.filter(ballot__stage=BallotStage.PREPARING)),
+        )
 
 
 class Election(BaseModel):
     """The election of an organisation's committee, or of its secretary if it has none."""
 
     stage: str  # Annotated by `with_stage()`.
-    has_open_vote: bool  # Annotated by `with_open_vote()`.
+    has_open_vote: bool  # Annotated by `with_open_vote()`, like the next.
+    has_printed_codes: bool
 
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="elections")
     held_on = models.DateField()

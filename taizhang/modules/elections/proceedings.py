@@ -15,7 +15,6 @@ The winners are not stored: `counted` decides each round again with `kernel/voti
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from hashlib import sha256
 from uuid import UUID
 
 from django.utils.functional import cached_property
@@ -186,12 +185,6 @@ class Proceedings:
     def is_complete(self) -> bool:
         """Whether the voting is over and the posts have been assigned."""
         return self.next_round is None and bool(self.posts)
-
-    @property
-    def digest(self) -> str:
-        """A hash of the election's result, which detects a change between a reviewer's reading and confirming."""
-        rounds = [(counted.papers, counted.votes) for counted in self.counted]
-        return sha256(repr((self.election.held_on, self.entitled, rounds, self.posts)).encode()).hexdigest()
 
     @property
     def previous_election_on(self) -> date | None:

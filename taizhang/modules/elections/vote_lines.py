@@ -1,14 +1,18 @@
 """The to-do line of an election's phone vote, for those who may open and close it."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from taizhang.core.statements import prepare
-from taizhang.modules.elections.lookups import REVIEW, WRITE
+from taizhang.modules.elections.lookups import REVIEW, WRITE, find_own_elections
 from taizhang.modules.elections.models import Candidate, Election, ElectionRound
+from taizhang.modules.elections.phones import is_asked_as_scrutineer
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.ballots.lines import WaitingVote, describe_vote, select_waiting_votes
 from taizhang.web.decision_kinds import Decider
@@ -30,9 +34,36 @@ def _select_votes(decider: Decider, may_write: bool, may_review: bool) -> QueryS
     is_candidate = Exists(Candidate.objects.filter(election=OuterRef("pk"), person=decider.person_id))
     has_stood = Exists(ElectionRound.objects.filter(election=OuterRef("pk"), candidates__contains=[decider.person_id]))
     elections = Election.objects.under_way().placed(decider.on).filter(is_own | is_reviewed, ~is_candidate, ~has_stood)
-    return select_waiting_votes(elections, decider.person_id, ballot="rounds__ballot", about="pk", day="held_on")
+    return _select_waiting(elections, decider.person_id)
+
+
+def _select_waiting(elections: QuerySet[Any, Any], person_id: UUID) -> QuerySet[Any, Any]:
+    # Once an election has a record, its lines are about that record, like those of the duties that it will meet.
+    rows = elections.annotate(subject_id=Coalesce("activity", "pk"))
+    return select_waiting_votes(rows, person_id, ballot="rounds__ballot", about="subject_id", day="held_on")
 
 
 def _describe_votes(votes: list[WaitingVote]) -> Iterator[ToDo]:
     for vote in votes:
         yield describe_vote(vote, reverse("elections:election", args=[vote.id]))
+
+
+def list_scrutinized_votes(request: PageRequest, _desk: Desk | None) -> Iterator[Addition]:
+    """Yield the votes that the user may open or close as a scrutineer, who need hold no post."""
+    if request.on == request.today:
+        yield Lookup(prepare(_select_own_votes, request), WaitingVote, partial(_describe_scrutinized, request))
+
+
+def _select_own_votes(request: PageRequest) -> QuerySet[Any, Any]:
+    elections = find_own_elections(request).under_way().placed(request.on).exclude(scrutineers="")
+    return _select_waiting(elections, request.account.person_id)
+
+
+def _describe_scrutinized(request: PageRequest, votes: list[WaitingVote]) -> Iterator[ToDo]:
+    """Describe the votes of which the user is a scrutineer.
+
+    Scrutineers are stored as text, so unlike other sources this runs queries, but only during a phone vote.
+    """
+    for vote in votes:
+        if is_asked_as_scrutineer(Election.objects.get(pk=vote.id), request.account.person, request.today):
+            yield describe_vote(vote, reverse("elections:own", query={"election": vote.id}))

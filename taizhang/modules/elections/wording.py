@@ -8,7 +8,7 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
-from taizhang.modules.elections.choices import Contest
+from taizhang.modules.elections.choices import Contest, ElectionStage
 from taizhang.modules.elections.dropped_rounds import DroppedRound
 from taizhang.modules.elections.proceedings import CountedRound, Proceedings
 from taizhang.web.ui.formats import format_day
@@ -68,6 +68,24 @@ def describe_attendance(proceedings: Proceedings, present: int) -> str:
     """Return the sentence that the `present` voters reach the quorum of four fifths."""
     sentence = gettext("{present} of the {entitled} entitled are present, which reaches four fifths ({needed}).")
     return sentence.format(present=present, entitled=len(proceedings.entitled), needed=proceedings.least_present)
+
+
+def compare_with_record(proceedings: Proceedings) -> str:
+    """Return sentences on why the record of a submitted election has other numbers than the vote, or ""."""
+    election = proceedings.election
+    record = election.activity
+    if record is None or election.stage not in (ElectionStage.SUBMITTED, ElectionStage.CONFIRMED):
+        return ""
+    came = set(proceedings.entitled) - proceedings.stayed_away
+    numbers = {"expected": record.expected, "present": record.present, "attended": record.attended}
+    sentences = []
+    if (record.expected, record.present) != (len(proceedings.entitled), len(came)):
+        sentence = gettext("The record counts the organisation's own roll of that day: {present} of {expected} came.")
+        sentences.append(sentence.format(**numbers))
+    if record.attended > record.present:
+        sentence = gettext("With {others} who came but do not count, the record has {attended} attendees.")
+        sentences.append(sentence.format(others=record.attended - record.present, **numbers))
+    return join_sentences(*sentences)
 
 
 def describe_count(proceedings: Proceedings, counted: CountedRound) -> str:

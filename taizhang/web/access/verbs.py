@@ -355,6 +355,7 @@ VERBS: Mapping[str, StrPromise] = {
     "records.return-correction": _("returned a request for correction"),
     "records.withdraw-correction": _("withdrew a request for correction"),
     "records.withdraw": _("withdrew a record"),
+    "records.restore": _("restored a withdrawn record"),
     "records.repost": _("posted the points of a record again"),
     "records.approve": _("approved a record"),
     "records.return": _("returned a record"),

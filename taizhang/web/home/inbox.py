@@ -9,7 +9,7 @@ from django.http import HttpResponse
 from django.utils.translation import pgettext
 
 from taizhang.core.cache import is_caching
-from taizhang.web.additions import FACTS, Section, ToDo, home_page, read_lines
+from taizhang.web.additions import FACTS, Section, ToDo, home_page, members_without_post, read_lines
 from taizhang.web.home.administrator import describe_tasks
 from taizhang.web.home.duty_lines import add_duties
 from taizhang.web.home.sources.notices import list_messages
@@ -69,10 +69,10 @@ class Inbox:
 def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
     """Build the user's to-do list across all organisations for which they work (`desks`).
 
-    A user without a post gets only messages.
+    A user without a post gets only messages and personal tasks.
     """
     if not desks:
-        return _read_messages_only(request)
+        return _read_without_post(request)
 
     state = _read_badge_state(request, desks)
     of_desks = {desk.code: _read(request, desk) for desk in desks}
@@ -86,11 +86,11 @@ def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
     return Inbox(current, later, news, of_desks, state, others, desks)
 
 
-def _read_messages_only(request: PageRequest) -> Inbox:
-    """Build the to-do list of a user without a post, which holds only their unread messages."""
-    messages = sort_by_day(read_lines(list_messages(request)), request.on)
-    to_do = [line for line in messages if line.section is not Section.NEWS]
-    news = [line for line in messages if line.section is Section.NEWS]
+def _read_without_post(request: PageRequest) -> Inbox:
+    """Build the to-do list of a user without a post, which holds their personal tasks and unread messages."""
+    lines = sort_by_day(read_lines([*members_without_post.collect(request, None), *list_messages(request)]), request.on)
+    to_do = [line for line in lines if line.section is not Section.NEWS]
+    news = [line for line in lines if line.section is Section.NEWS]
     return Inbox(to_do, [], news, {})
 
 

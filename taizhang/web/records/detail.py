@@ -57,7 +57,7 @@ from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.voting.quorum import Tally
 from taizhang.kernel.voting.share import Share
-from taizhang.kernel.workflow import State
+from taizhang.kernel.workflow import Move, State
 from taizhang.web.duties.labels import DutyDetail
 from taizhang.web.duties.lookups import describe_current_duties
 from taizhang.web.records import labels
@@ -276,6 +276,12 @@ class RecordDetail:
     def steps(self) -> list[Step]:
         """The steps of the record's review, the latest first."""
         return prepare_all(Step).filter(submission=self.activity.submission_id).order_by("-at", "-id").fetch()
+
+    @property
+    def current_step(self) -> Step | None:
+        """The step that explains the record's state: its last return if it is returned, and otherwise its last step."""
+        is_returned = self.activity.submission.state == State.RETURNED
+        return next((step for step in self.steps if step.move == Move.RETURN or not is_returned), None)
 
     @cached_property
     def revisions(self) -> list[tuple[datetime, str, list[ChangedField]]]:

@@ -340,6 +340,8 @@ def describe_steps(steps: Sequence[Step]) -> Iterator[dict[str, Any]]:
         # `before` is the state before the step, which is empty for the first submission.
         if step.move == Move.SUBMIT and step.before:
             word = gettext("Completed and submitted again") if is_completion else gettext("Submitted again")
+        if step.move == Move.RECALL and step.before == State.WITHDRAWN:
+            word = gettext("Restored")
         if step.at in corrections and step.move == Move.REOPEN:
             continue  # An accepted correction was approved again at once.
         if not (is_completion and step.move in (Move.REOPEN, Move.WITHDRAW)):

@@ -22,11 +22,11 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.imports.reviewing import is_addressed_to_district
 from taizhang.domain.records.models import Activity, ActivityQuerySet
+from taizhang.domain.records.sources import is_part_of_matter
 from taizhang.domain.reviews.actions.transitions import find_misaddressed
 from taizhang.domain.reviews.models import Submission
 from taizhang.domain.second_looks.batches import has_verdict_on_import
 from taizhang.kernel.workflow import State
-from taizhang.web.additions import is_part_of_matter
 from taizhang.web.ui import clock
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import ASKED, Column, Table
@@ -94,21 +94,22 @@ def find_reviewable_submissions(request: PageRequest) -> QuerySet[Submission]:
     return Submission.objects.filter(pk__in=find_reviewable_records(request).values("submission"))
 
 
-def find_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:
+def find_waiting(request: PageRequest, queue: QueueFilter, *, with_parts: bool = False) -> ActivityQuerySet:
     """Return the records that await review by the user's offices, filtered by `queue`.
 
-    With `queue.everyone`, records addressed to any lower office are included.
+    With `queue.everyone`, records addressed to any lower office are included. `with_parts` adds those that are
+    approved only together with a module's matter.
     """
-    rows: ActivityQuerySet = find_addressed(request, queue).build()
+    rows: ActivityQuerySet = find_addressed(request, queue, with_parts=with_parts).build()
     return queue.apply(rows)
 
 
-def find_addressed(request: PageRequest, queue: QueueFilter) -> Statement:
+def find_addressed(request: PageRequest, queue: QueueFilter, *, with_parts: bool = False) -> Statement:
     """Build the prepared statement for the records that the user's offices must review, without the queue's filters.
 
     The caller applies those with `queue.apply`.
     """
-    rows = prepare(_select_waiting, request, queue).select_related(*RELATED)
+    rows = prepare(_select_waiting, request, queue, with_parts).select_related(*RELATED)
     if queue.everyone:
         return rows
     grants = policy.held(request.account, request.today)
@@ -136,12 +137,14 @@ def _select_reviewable(request: PageRequest, office_id: UUID, path: str, came: t
     # An import that is addressed to the district office has one line of its own, until it has a verdict.
     awaits_verdict = Q(is_addressed_to_district(), ~has_verdict_on_import(), import_id__isnull=False)
     rows = find_reviewable_records(request).filter(is_waiting, is_addressed).exclude(awaits_verdict)
-    rows = rows.exclude(is_part_of_matter())
+    rows = rows.exclude(is_part_of_matter(request.today))
     return rows.exclude(submission__submitted_by_id=request.account.person_id)
 
 
-def _select_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:
+def _select_waiting(request: PageRequest, queue: QueueFilter, with_parts: bool) -> ActivityQuerySet:
     rows = find_reviewable_records(request).filter(submission__state=State.SUBMITTED)
+    if not with_parts:
+        rows = rows.exclude(is_part_of_matter(request.today))
     if queue.days:
         rows = rows.filter(submission__submitted_at__lt=request.by.at - timedelta(days=queue.days))
     return rows.under(find_organization(request, queue.organization, REVIEW).path) if queue.organization else rows

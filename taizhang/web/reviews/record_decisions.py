@@ -3,6 +3,7 @@
 from typing import Any
 from uuid import UUID
 
+from django.db.models import Case, TextField, Value, When
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -12,6 +13,7 @@ from taizhang.domain.access.authority import Authority
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.plan import find_stored_remarks
 from taizhang.domain.records.queries import BatchPreview, find_duplicates, preview_approvals
+from taizhang.domain.records.sources import build_source_address, is_part_of_matter
 from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.workflow import Move, State
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
@@ -30,14 +32,22 @@ PART_NAME_LENGTH = 50  # The characters of a reason that are reserved for the na
 
 
 def find_record(request: PageRequest, submission_id: UUID) -> Activity:
-    """Return the record of a submission, loaded with `with_parts()`. Refuse if the user may not review it."""
-    rows = (
-        prepare(find_reviewable_records, request).then(ActivityQuerySet.with_parts).filter(submission_id=submission_id)
-    )
+    """Return the record of a submission, loaded with `with_parts()`. Refuse if the user may not review it.
+
+    Its `matter_address` is the page of the module's matter with which it is decided, or "" if it is decided alone.
+    """
+    rows = prepare(_select_records, request).filter(submission_id=submission_id)
     activity: Activity | None = rows.select_related(*RELATED, "chair", "submission__reviewer").fetch_first()
     if activity is None:
         raise record_not_found()
     return activity
+
+
+def _select_records(request: PageRequest) -> ActivityQuerySet:
+    address = Case(
+        When(is_part_of_matter(request.today), then=build_source_address()), default=Value(""), output_field=TextField()
+    )
+    return find_reviewable_records(request).with_parts().annotate(matter_address=address)
 
 
 def describe_record(request: PageRequest, activity: Any, conditions: str = "") -> Decision:

@@ -48,8 +48,13 @@ MOST_NAMED_SKIPS = 5  # If more records are skipped for one reason, they are onl
 
 @page(REVIEW)
 def review(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show a record for review, with the form to decide on it, its duties and its history."""
-    activity = find_record(request, key)
+    """Show a record for review, with the form to decide on it, its duties and its history.
+
+    A record that is part of a module's matter is reviewed on the page of that matter.
+    """
+    activity: Any = find_record(request, key)
+    if activity.matter_address:
+        return see_other(activity.matter_address)
     queue = QueueFilter.from_query(request.GET)
     conditions = QueueFilter.carried(request.GET)
     is_waiting = activity.submission.state == State.SUBMITTED

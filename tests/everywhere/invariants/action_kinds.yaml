@@ -649,6 +649,7 @@ internal:
   - records.redo_future_fulfilments
   - records.reopen_corrections
   - records.restore_records
+  - records.restore_returned_record
   - records.revert_corrections
   - records.revoke_approvals
   - records.store_coverage

@@ -216,6 +216,9 @@ exempt:
   records.exclude_records:
     writes: records.Activity records.Claim
     because: It withdraws as withdraw_record does, and is refused for an approval on which locked results rest.
+  records.restore_returned_record:
+    writes: reviews.Step reviews.Submission
+    because: Its step bears its moment, and a returned record counts no more than a withdrawn one.
   records.revoke_approvals:
     writes: records.Activity records.Claim
     because: It undoes approvals as undo_approvals does, and is refused for one on which locked results rest.

@@ -15,6 +15,8 @@ from taizhang.domain.duties.actions.waiver_requests import refuse_waivers
 from taizhang.domain.inspections.findings.actions.findings import return_rectification
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.orgs.actions.memberships import transfer_member
+from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.procedures.transfers.actions.letters import refuse_member
 from taizhang.domain.records.actions.corrections import accept_correction
 from taizhang.domain.records.actions.doubts import DoubtAnswer
@@ -29,11 +31,14 @@ from taizhang.kernel.voting.ballots import Choice
 from taizhang.modules.appraisal.actions import scores, sheets
 from taizhang.modules.appraisal.actions import voting as appraisal_voting
 from taizhang.modules.appraisal.models import ScoreRound
+from taizhang.modules.dues.actions.remittances import take_over_dues
 from taizhang.modules.elections.actions.confirmation import return_election
 from taizhang.modules.elections.actions.voting import close_phone_round
+from taizhang.modules.elections.models import Election
 from tests.everywhere.invariants.waiting_district import OPERATOR
 from tests.everywhere.invariants.waiting_matters import (
     MATTERS,
+    OPENING,
     WHY,
     Matter,
     open_appraisal_vote,
@@ -95,6 +100,15 @@ def _hold_review_vote(town) -> None:
     town.review.refresh_from_db()
     _vote(town.panel_codes, town.review.ballot)
     comment_on_report(report=town.self_report, words=WHY, by=OPERATOR)
+
+
+def _name_scrutineer(town) -> None:
+    Election.objects.filter(pk=town.vote.pk).update(scrutineers=town.second_person.person.name)
+    transfer_member(person=town.second_person.person, to=town.voters, on=OPERATOR.on, because=WHY, by=OPERATOR)
+
+
+def _leave_dues_behind(town) -> None:
+    merge_organizations(organization=town.first, into=town.joint, on=OPERATOR.on, because=WHY, by=OPERATOR)
 
 
 def _fill_in_sheet(town) -> None:
@@ -207,6 +221,13 @@ ANSWERS = [
         lambda town, by: close_phone_round(election=town.vote, number=1, by=by),
         mark=CLOSING,
         prepare=_hold_election_vote,
+    ),
+    Matter("scrutinized votes", "second_person", open_election_vote, mark=OPENING, prepare=_name_scrutineer),
+    Matter(
+        "decisions: left-over-dues",
+        "street_officer",
+        lambda town, by: take_over_dues(organization_id=town.street.pk, sender_code=town.first.code, by=by),
+        prepare=_leave_dues_behind,
     ),
     Matter(
         "appraisal votes",

@@ -206,7 +206,7 @@ def _add_office_decisions(town) -> None:
     town.closed = inspections.closed(inspections.finding(visit, item="A2"))
     held = elections.meeting(town.new_branch, by=OPERATOR, held_on=OPERATOR.on)
     town.elected = held.nominate(*held.now.eligible[:4]).call_roll().count().assign().submit().now.election
-    approve_records(submission_ids=[town.elected.activity.submission_id], by=_by(town.new_officer))
+    approve_records(submission_ids=[town.elected.activity.submission_id], from_source=True, by=_by(town.new_officer))
 
 
 def _add_scores(town) -> None:

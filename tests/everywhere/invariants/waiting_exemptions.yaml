@@ -11,8 +11,6 @@ without a line:
     assessments.comment_on_report assessments.decide_veto years.lock_year
   The server's operator does it, who has no to-do page: >
     core.confirm_day
-  Only a calculated balance shows that money is left, and the committee's account offers to take it over: >
-    dues.take_over_dues
 not under done:
   Administrators and ordinary members have no such tab: >
     learning.answer_invitation notices.answer_recovery

@@ -81,10 +81,13 @@ from tests.support.scenarios.district import gathering
 WHY = "情况有变"
 # The sources that yield only links below the list, the one whose rows are the kinds of notice, and the monthly roll
 # of dues, which waits for no one subject.
-# The first two are tested in web/reports/test_outdated_results.py and modules/appraisal/test_dependants.py.
+# The first two are tested in web/reports/test_outdated_results.py and modules/appraisal/test_dependants.py. The next
+# two appear only after a further step, and are in waiting_answers.py.
 WITHOUT_ROW = {
     "outdated results",
     "stored faults",
+    "decisions: left-over-dues",
+    "scrutinized votes",
     "dues",
     "inspections",
     "register shortcuts",

@@ -200,7 +200,7 @@ def test_confirming_hands_over_posts_and_accounts_and_can_be_undone(town):
     record = held.submit().now.election.activity
     assert (record.institutions, record.turnout) == (["L15", "L01"], "12 / 13")
     assert Notice.objects.get(kind="to-confirm").person_id == town.street_officer.person_id
-    approve_records(submission_ids=[record.submission_id], by=officer)  # in the queue of records
+    approve_records(submission_ids=[record.submission_id], from_source=True, by=officer)  # As earlier versions allowed.
     held.do(confirmation.return_election, because="监票人未填", by=officer)
     assert held.submit().now.election.activity == record
     with refused("elections.own"):
@@ -229,7 +229,7 @@ def test_who_leaves_meanwhile_neither_takes_up_a_post_nor_gets_one_back(town):
     officer = actor(town.street_officer)
     others = [key for key in held.now.eligible if held.now.members[key].name in NAMES]
     first, second, third = held.nominate(*others[:4]).call_roll().count().now.elected
-    seen = held.assign(first).submit().now.digest
+    held.assign(first).submit()
 
     def move(person: UUID) -> None:
         transfer_member(person=Person.objects.get(pk=person), to=town.second, on=officer.on, because="迁居", by=officer)
@@ -240,9 +240,7 @@ def test_who_leaves_meanwhile_neither_takes_up_a_post_nor_gets_one_back(town):
         held.do(confirmation.confirm_election, by=officer)
     held.do(confirmation.withdraw_election, by=replace(TELLER, at=MOMENT))
     held.assign(second).do(confirmation.submit_election, by=replace(TELLER, at=MOMENT))
-    with refused("elections.changed"):
-        held.do(confirmation.confirm_election, seen=seen, by=officer)
-    held.do(confirmation.confirm_election, seen=held.now.digest, by=officer)
+    held.do(confirmation.confirm_election, by=officer)
     assert {post.person_id for post in Post.objects.on(officer.on).filter(organization=town.first)} == {second, third}
     move(town.secretary.person_id)
     with refused("elections.predecessor-left"):

@@ -20,7 +20,7 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from taizhang.modules.elections.actions import confirmation, preparation, voting
+from taizhang.modules.elections.actions import confirmation, preparation
 from taizhang.modules.elections.members import find_committee_posts
 from taizhang.web.inbox.done import list_past_decisions
 from tests.domain.records.helpers import store_seal
@@ -116,7 +116,9 @@ def test_a_result_that_was_not_submitted_cannot_be_withdrawn_confirmed_or_return
 
 def test_a_result_cannot_be_withdrawn_once_its_record_is_approved():
     scene = stages.submitted()
-    approve_records(submission_ids=[scene.held.now.election.activity.submission_id], by=scene.officer())
+    approve_records(
+        submission_ids=[scene.held.now.election.activity.submission_id], from_source=True, by=scene.officer()
+    )
     with refused("elections.approved"):
         scene.held.do(confirmation.withdraw_election)
 
@@ -134,13 +136,6 @@ def test_a_confirmation_is_one_past_decision_whose_one_undoing_gives_the_posts_b
     election = scene.held.now.election
     assert (election.confirmed_on, election.activity.submission.state) == (None, "submitted")
     assert list_past_decisions(request_of(scene.town.street_officer, scene.officer().at)) == []
-
-
-def test_cancelling_a_returned_election_withdraws_its_record():
-    scene = stages.submitted()
-    scene.held.do(confirmation.return_election, because="请补填监票人", by=scene.officer())
-    scene.held.do(preparation.cancel_election)
-    assert scene.held.now.election.activity.submission.state == "withdrawn"
 
 
 def test_a_result_that_is_returned_after_a_lock_is_corrected_in_a_new_record():
@@ -186,15 +181,6 @@ def test_a_reviewer_cannot_confirm_an_election_in_which_they_were_elected():
     access.grant(account, Role.OFFICE, scene.town.street)
     with refused("elections.own"):
         scene.held.do(confirmation.confirm_election, by=actor(account))
-
-
-def test_other_votes_for_the_same_winners_must_be_read_again_before_the_confirmation():
-    scene = stages.counted()
-    seen = scene.held.now.digest
-    scene.held.do(voting.delete_round, number=1, because="计票有误")
-    scene.held.count(dict(zip(scene.candidates, (10, 9, 7, 4), strict=True))).assign(scene.candidates[0]).submit()
-    with refused("elections.changed"):
-        scene.held.do(confirmation.confirm_election, seen=seen, by=scene.officer())
 
 
 def test_an_election_cannot_be_confirmed_after_a_later_one():

@@ -41,7 +41,9 @@ def test_an_election_does_not_count_for_a_duty_that_begins_after_it_or_closed_be
 def test_a_count_is_the_result_of_its_own_duty_once_it_is_approved():
     scene = stages.submitted()
     assert list_with_result() == []
-    approve_records(submission_ids=[scene.held.now.election.activity.submission_id], by=scene.officer())
+    approve_records(
+        submission_ids=[scene.held.now.election.activity.submission_id], from_source=True, by=scene.officer()
+    )
     assert list_with_result() == ["HJ1"]
 
 

@@ -18,6 +18,7 @@ from taizhang.modules.elections.phones import find_supervisors
 from tests.domain.refusals import refused
 from tests.modules.elections import stages
 from tests.modules.elections.stages import Scene, find_refusal
+from tests.support.factories import orgs
 from tests.support.factories.elections import DAY, meeting
 from tests.support.scenarios.district import actor, browser_of
 
@@ -33,6 +34,19 @@ def scene() -> Scene:
 
 def write_in(code: str, *names: str) -> None:
     vote_by_code(code=code, choices={voting.QUESTION: Choice(write_ins=names)})
+
+
+def list_offered_steps(client: Client) -> list[str]:
+    """List the steps of a vote that a member's own page and to-do page offer."""
+    pages = [client.get(address).text for address in ("/me/", "/inbox/")]
+    return [step for page in pages for step in ("开始投票", "结束投票") if step in page]
+
+
+def test_a_member_whose_name_is_part_of_a_scrutineers_is_not_asked_to_open_a_round(scene):
+    orgs.person(scene.town.first, name="王师傅娘")
+    scene.change(scrutineers="王师傅娘")
+    scene.held.do(voting.print_codes, number=1)
+    assert list_offered_steps(browser_of(scene.town.member)) == []
 
 
 def test_a_candidate_neither_opens_nor_closes_a_round(scene):
@@ -111,8 +125,10 @@ def test_the_secretary_prints_a_scrutineer_opens_the_office_closes_and_reads_a_d
     shown = secretary.get(page).text
     assert ("可办理人员：王师傅、李小川" in shown, opening in shown) == (True, False)
     assert scrutiny in scrutineer.get(reverse("elections:own")).text
+    assert list_offered_steps(scrutineer) == ["开始投票"] * 2
     assert browser_of(scene.town.recorder).post(scrutiny, {"number": 1, "step": "open"}).status_code == 404
     scrutineer.post(scrutiny, {"number": 1, "step": "open"})
+    assert list_offered_steps(scrutineer) == ["结束投票"] * 2
     phone = Client()
     assert 'name="q1-names" value="丁一"' in phone.post("/vote/", {"code": codes[0]}).text
     assert "不在可另选的人员中" in phone.post("/vote/ballot/", {"code": codes[0], "q1-names": "丁一同志"}).text
@@ -121,6 +137,7 @@ def test_the_secretary_prints_a_scrutineer_opens_the_office_closes_and_reads_a_d
         write_in(code, "丁一")
     assert supervision in office.get(page).text
     office.post(supervision, {"number": 1, "step": "close"})
+    assert list_offered_steps(scrutineer) == []
     secretary.post(removal, {"number": 1, "because": "有人没拿到码"})
     shown = office.get(page).text
     assert all(text in shown for text in ("有人没拿到码", "当时的当选人：丁一", "王师傅开始投票，赵敏结束投票"))

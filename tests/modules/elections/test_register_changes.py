@@ -45,9 +45,10 @@ def test_a_member_who_has_left_is_neither_entitled_nor_can_be_written_in(ground)
 
 def test_an_ending_that_is_entered_after_the_count_changes_no_number_and_gives_no_post():
     scene = stages.counted()
-    digest = scene.held.now.digest
+    before = scene.held.now
     end(scene.candidates[1], Ending.SUSPENDED)
-    assert scene.held.now.digest == digest
+    after = scene.held.now
+    assert (after.entitled, after.counted, after.posts) == (before.entitled, before.counted, before.posts)
     scene.held.submit().do(confirmation.confirm_election, by=scene.officer())
     holders = set(Post.objects.on(CONFIRMED_ON).values_list("person", flat=True))
     assert [key in holders for key in scene.candidates[:3]] == [True, False, True]

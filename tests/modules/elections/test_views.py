@@ -153,7 +153,7 @@ def test_documents_and_pages_tell_the_result_but_grounds_reach_few(
     office = readers["street_officer"]
     [title] = [title for title in list_rows(office) if title.startswith("审核") and title.endswith("日换届选举")]
     matter = open_row(office, title)
-    assert "得票数" in matter.text_content() and matter.xpath(".//input[@name='seen']/@value") == [held.now.digest]
+    assert "得票数" in matter.text_content()
     decide(office, title, "通过")
     assert title not in list_rows(office)
     assert "监票人：王宁" in held.now.election.activity.minutes and held.now.election.stage == "confirmed"

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby
+from itertools import groupby, starmap
 from operator import attrgetter
 from uuid import UUID
 
@@ -27,17 +27,19 @@ from taizhang.domain.records.actions.points import leave_out_unshown
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.doubts import find_doubtful_submissions
 from taizhang.domain.records.false_records import refuse_false_records
-from taizhang.domain.records.models import Activity, Draft
+from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import (
     SubmittedGathering,
     award_gatherings,
     find_unread_duplicates,
     load_gatherings,
 )
-from taizhang.domain.reviews.actions.transitions import Skipped, apply_move, apply_moves
+from taizhang.domain.records.returns import is_edited_since_return
+from taizhang.domain.records.sources import find_parts_of_matters
+from taizhang.domain.reviews.actions.transitions import Skipped, apply_move, apply_moves, restore_return
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.workflow import Move
+from taizhang.kernel.workflow import Move, State
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,16 +55,22 @@ class ApprovalResult:
 
 
 @action
-def approve_records(*, submission_ids: Iterable[UUID], answer: DoubtAnswer | None = None, by: Actor) -> ApprovalResult:
+def approve_records(
+    *, submission_ids: Iterable[UUID], answer: DoubtAnswer | None = None, from_source: bool = False, by: Actor
+) -> ApprovalResult:
     """Approve records, which meets their duties and posts their points. Approving twice posts them once.
 
     If several are given, those that cannot be approved are skipped with the reason. A single one is refused instead. A
-    doubtful record keeps its doubts, together with the `answer` if there is one.
+    doubtful record keeps its doubts, together with the `answer` if there is one. A record that is part of a module's
+    matter can be approved only by that module, which passes `from_source`.
     """
     ids = set(submission_ids)
-    moved = apply_moves(submission_ids=ids, move=Move.APPROVE, because=answer.text if answer else "", by=by)
-    if len(ids) == 1 and moved.skipped:
-        raise moved.skipped[0].why
+    parts = {} if from_source else find_parts_of_matters(ids, by)
+    because = answer.text if answer else ""
+    moved = apply_moves(submission_ids=ids - parts.keys(), move=Move.APPROVE, because=because, by=by)
+    skipped = (*moved.skipped, *starmap(Skipped, parts.items()))
+    if len(ids) == 1 and skipped:
+        raise skipped[0].why
 
     approved_ids = [submission.pk for submission in moved.done]
     packs = PacksByDay.load() if approved_ids else PacksByDay([])
@@ -86,7 +94,7 @@ def approve_records(*, submission_ids: Iterable[UUID], answer: DoubtAnswer | Non
 
     for gathering in gatherings:
         note(_approval_note(gathering, tally, doubts.get(gathering.id), by))
-    return ApprovalResult(len(gatherings), len(newly_met), posted, len(decisions), moved.skipped)
+    return ApprovalResult(len(gatherings), len(newly_met), posted, len(decisions), skipped)
 
 
 @action
@@ -169,8 +177,7 @@ def send_back_record(*, submission_id: UUID, because: str, by: Actor) -> Activit
 def recall_record(*, submission_id: UUID, by: Actor) -> Activity:
     """Undo sending a record back, so that it awaits review again. Refuse if its recorder has begun to edit it."""
     activity: Activity = Activity.objects.select_related("submission").get(submission_id=submission_id)
-    returned_at = activity.submission.decided_at
-    if returned_at is not None and Draft.objects.filter(pk=activity.pk, updated_at__gt=returned_at).exists():
+    if Activity.objects.filter(is_edited_since_return(), pk=activity.pk, submission__state=State.RETURNED).exists():
         raise Refused(
             N_("The recorder has already started to change “{title}”."),
             N_("Wait until it is submitted again, then review it."),
@@ -182,6 +189,13 @@ def recall_record(*, submission_id: UUID, by: Actor) -> Activity:
     withdraw_notices(kind=Kind.RETURNED, about_ids=[activity.pk])
     note(Note("records.recall", activity, by))
     return activity
+
+
+@action
+def restore_returned_record(*, activity: Activity, by: Actor) -> None:
+    """Put a withdrawn record back among the returned ones, if the last word of its reviewer was to send it back."""
+    if restore_return(activity.submission_id, by):
+        note(Note("records.restore", activity, by))
 
 
 def _notify(activity: Activity, submission: Submission, because: str, by: Actor) -> None:

@@ -17,6 +17,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.waiting import find_current_offices, readdress
 from taizhang.domain.reviews.models import Step, Submission
+from taizhang.domain.reviews.resubmissions import find_last_return
 from taizhang.domain.reviews.rules import check_reason, find_next_state
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.review_workflow import REVIEW
@@ -102,6 +103,25 @@ def restore_submissions(*, submissions: Sequence[Submission], because: str, by: 
     to = REVIEW.after(State.WITHDRAWN, Move.SUBMIT)
     steps = [_step(submission, Move.SUBMIT, to, because, by) for submission in submissions]
     _write(list(submissions), steps, Move.SUBMIT, by)
+
+
+def restore_return(submission_id: UUID, by: Actor) -> bool:
+    """Make a withdrawn submission a returned one again, with the reviewer, time and reason of its last return.
+
+    The step is no new return, so it neither counts as a review nor extends the time to correct. Return False, and
+    change nothing, if the submission is not withdrawn, or if no return stands. Call this inside an action.
+    """
+    submission = Submission.objects.select_for_update().get(pk=submission_id)
+    last_return = find_last_return(submission) if submission.state == State.WITHDRAWN else None
+    if last_return is None:
+        return False
+    _step(submission, Move.RECALL, State.RETURNED, "", by).save()
+    submission.state = State.RETURNED
+    submission.decided_by_id = last_return.by_person_id
+    submission.decided_by_name = last_return.by_name
+    submission.decided_at = last_return.at
+    submission.save(update_fields=["state", "decided_by_id", "decided_by_name", "decided_at"])
+    return True
 
 
 def _write(moved: list[Submission], steps: list[Step], move: Move, by: Actor) -> None:

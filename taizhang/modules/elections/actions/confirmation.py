@@ -44,7 +44,12 @@ from taizhang.domain.records.actions.records import (
     submit_record,
     withdraw_record,
 )
-from taizhang.domain.records.actions.reviews import approve_records, send_back_record, undo_approvals
+from taizhang.domain.records.actions.reviews import (
+    approve_records,
+    restore_returned_record,
+    send_back_record,
+    undo_approvals,
+)
 from taizhang.domain.records.attendance import load_full_roll
 from taizhang.domain.records.entry import Absence, RecordEntry
 from taizhang.domain.records.models import Activity, Evidence, Presence
@@ -94,7 +99,10 @@ def submit_election(
 
 @action
 def withdraw_election(*, election: Election, by: Actor) -> None:
-    """Withdraw a submitted election result whose record has not been approved yet."""
+    """Withdraw a submitted election result whose record has not been approved yet.
+
+    A result that had been sent back is so again.
+    """
     proceedings = lock_election(election, [ElectionStage.SUBMITTED])
     activity = _get_record(proceedings)
     if activity.submission.state == State.APPROVED:
@@ -104,27 +112,27 @@ def withdraw_election(*, election: Election, by: Actor) -> None:
             code="elections.approved",
         )
     withdraw_record(activity=activity, by=by)
+    restore_returned_record(activity=activity, by=by)
     withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=[election.pk])
     note_election("elections.withdraw", proceedings, by)
 
 
 @action
-def confirm_election(*, election: Election, seen: str = "", by: Actor) -> None:
+def confirm_election(*, election: Election, by: Actor) -> None:
     """Confirm an election: approve its record, hand over the posts today, and start the new term.
 
-    The term runs from the day of the meeting. `seen` is the hash of the result that the reviewer read, and a result
-    that has changed since is refused.
+    The term runs from the day of the meeting.
     """
     organization = Organization.objects.select_for_update().get(pk=election.organization_id)
     proceedings = lock_election(election, [ElectionStage.SUBMITTED])
     election = proceedings.election
-    # The record may be approved already, and that approval must not be revoked meanwhile.
+    # Earlier versions could approve the record alone, and that approval must not be revoked meanwhile.
     submission = Submission.objects.select_for_update().get(pk=_get_record(proceedings).submission_id)
     holders = _require_holders(proceedings, by.on)
-    _require_confirmable(proceedings, seen, by)
+    _require_confirmable(proceedings, by)
     refuse_superseded(election, organization)
     if submission.state != State.APPROVED:
-        approve_records(submission_ids=[submission.pk], by=by)
+        approve_records(submission_ids=[submission.pk], from_source=True, by=by)
     outgoing = _hand_over(organization, holders.items(), by.on, by)
     election.predecessors = [[str(person), kind] for person, kind in outgoing]
     election.previous_election_on = organization.elected_on
@@ -133,7 +141,8 @@ def confirm_election(*, election: Election, seen: str = "", by: Actor) -> None:
     update_description(organization=organization, facts={"elected_on": election.held_on}, by=by)
     withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=[election.pk])
     _notify(proceedings, Kind.ELECTION_CONFIRMED, [*holders, *(person for person, _kind in outgoing)], by)
-    note_election("elections.confirm", proceedings, by)
+    # A merge of people changes who is elected, and is noted under the person.
+    note_election("elections.confirm", proceedings, by, also_rests_on=proceedings.posts)
 
 
 @action
@@ -302,11 +311,10 @@ def _require_holders(proceedings: Proceedings, on: date) -> dict[UUID, PostKind]
     return holders
 
 
-def _require_confirmable(proceedings: Proceedings, seen: str, by: Actor) -> None:
+def _require_confirmable(proceedings: Proceedings, by: Actor) -> None:
     """Refuse unless the actor may confirm the result of an election.
 
-    The actor needs the permission to review, and must neither have submitted the result nor have been elected. `seen`,
-    the hash of the result that the actor read, must still match if it is given.
+    The actor needs the permission to review, and must neither have submitted the result nor have been elected.
     """
     submitter = _get_record(proceedings).submission.submitted_by_id
     if by.person_id is not None and by.person_id in {submitter, *proceedings.posts}:
@@ -316,12 +324,6 @@ def _require_confirmable(proceedings: Proceedings, seen: str, by: Actor) -> None
             code="elections.own",
         )
     Authority(by, Permission.RECORDS_REVIEW).require(proceedings.election.organization_id)
-    if seen and seen != proceedings.digest:
-        raise Refused(
-            N_("The result was changed after you opened this page."),
-            N_("Read it again before you approve."),
-            code="elections.changed",
-        )
 
 
 def _require_unchanged(proceedings: Proceedings, organization: Organization, confirmed_on: date) -> None:

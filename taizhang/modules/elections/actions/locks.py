@@ -55,10 +55,16 @@ def require_among(proceedings: Proceedings, people: Iterable[UUID], allowed: Col
         raise Refused(rule, N_("Choose from the list."), code="elections.person", names=names)
 
 
-def note_election(verb: str, proceedings: Proceedings, by: Actor, **details: Any) -> None:
-    """Write an audit entry about an election. `details` must never include a ground for exclusion."""
+def note_election(
+    verb: str, proceedings: Proceedings, by: Actor, also_rests_on: Iterable[UUID] = (), **details: Any
+) -> None:
+    """Write an audit entry about an election. `details` must never include a ground for exclusion.
+
+    The actor must have seen the election as it is now, and also the rows `also_rests_on`.
+    """
     label = f"{proceedings.place.name} {proceedings.election.held_on}"
-    note(Note(verb, proceedings.election, by, label=label, details=details))
+    rests_on = [proceedings.election.pk, *also_rests_on]
+    note(Note(verb, proceedings.election, by, label=label, details=details, rests_on=rests_on))
 
 
 def refuse_open_round(proceedings: Proceedings) -> None:

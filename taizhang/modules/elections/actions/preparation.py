@@ -15,12 +15,15 @@ from uuid import UUID
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import find_input_problems, read_inputs, serialize_inputs
+from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.posts import MOST_COMMITTEE
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.records import withdraw_record
+from taizhang.domain.records.actions.reviews import restore_returned_record
+from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import add_years
 from taizhang.kernel.voting.elections import SMALLEST_COMMITTEE, count_least_candidates, require_surplus
@@ -210,11 +213,17 @@ def cancel_election(*, election: Election, by: Actor) -> None:
 
 @action
 def restore_election(*, election: Election, by: Actor) -> None:
-    """Restore a cancelled election, unless another election has been opened or held since."""
+    """Restore a cancelled election, unless another election has been opened or held since.
+
+    If its result had been sent back, it is so again.
+    """
     organization = Organization.objects.select_for_update().get(pk=election.organization_id)
     proceedings = lock_election(election, [ElectionStage.CANCELLED])
     _refuse_second(organization)
     refuse_superseded(proceedings.election, organization)
+    record = proceedings.election.activity
+    if record and _was_withdrawn_by_cancelling(record, election):
+        restore_returned_record(activity=record, by=by)
     proceedings.election.cancelled_on = None
     proceedings.election.save(update_fields=["cancelled_on"])
     note_election("elections.restore", proceedings, by)
@@ -269,6 +278,12 @@ def refuse_superseded(election: Election, organization: Organization) -> None:
             code="elections.superseded",
             day=organization.elected_on,
         )
+
+
+def _was_withdrawn_by_cancelling(record: Activity, election: Election) -> bool:
+    cancellations = AuditEntry.objects.about(election.pk).filter(verb="elections.cancel")
+    step = record.submission.steps.latest("at", "id")
+    return cancellations.filter(at=step.at).exists()
 
 
 def _write_candidates(election: Election, contest: Contest, people: Sequence[UUID]) -> None:

@@ -37,9 +37,7 @@ def result_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 @page(REVIEW, methods=("POST",))
 def result_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     """Confirm a submitted election result, as a reviewer of the office above."""
-    confirmation.confirm_election(
-        election=find_election(request, key), seen=request.POST.get("seen", ""), by=request.by
-    )
+    confirmation.confirm_election(election=find_election(request, key), by=request.by)
     return return_to_election(request, key, gettext("Approved. The elected members now hold the posts."))
 
 

@@ -93,7 +93,7 @@ def submissions(request: PageRequest) -> Page[SubmissionLine]:
     With `everyone`, those of other offices are listed too.
     """
     chosen = read_filter(request, Submissions)
-    rows = find_waiting(request, chosen)
+    rows = find_waiting(request, chosen, with_parts=True)
     if chosen.doubtful:
         rows = rows.filter(submission__in=find_doubtful_submissions(list(rows.values_list("submission_id", flat=True))))
     return paginate(request, rows, ORDER, _lines)
@@ -109,7 +109,8 @@ def submission(request: PageRequest, key: UUID) -> Submission:
 def approval(request: PageRequest, key: UUID, body: ApprovalSent) -> Submission | Created:
     """Approve a submitted record. The duties that it covers are then met, and its points are posted.
 
-    If the record was flagged as doubtful, the response says how these doubts were handled.
+    If the record was flagged as doubtful, the response says how these doubts were handled. The record of an
+    election is refused, because `elections/{id}/confirmation` approves it.
     """
     answer = body.build_answer()
     return _change(request, key, body, lambda: approve_records(submission_ids=[key], answer=answer, by=request.by))

@@ -15,9 +15,10 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.records.models import Activity, Draft
+from taizhang.domain.records.sources import is_part_of_matter
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
-from taizhang.web.additions import Addition, Lookup, Section, ToDo, is_part_of_matter
+from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.duties.labels import TO_COMPLETE
 from taizhang.web.duties.remedies import find_remedy
 from taizhang.web.ui.desk import Desk, may_record
@@ -51,17 +52,17 @@ class DraftRow:
 def list_unfinished_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield a to-do item for each record that the organisation must change, if the user may enter records."""
     if may_record(request, desk):
-        records = prepare(_select_unfinished, desk.place.organization_id)
+        records = prepare(_select_unfinished, desk.place.organization_id, request.today)
         yield Lookup(records, Unfinished, lambda rows: (_describe(request, record) for record in rows))
 
 
-def _select_unfinished(organization_id: UUID) -> QuerySet[Any, Any]:
+def _select_unfinished(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
     """Select an organisation's records that were sent back or cannot count, except in locked years."""
     years = Seal.objects.active().of(organization_id).filter(first_on__month=1, last_on__month=12)
     is_locked = Exists(years.filter(first_on__lte=OuterRef("held_on"), last_on__gte=OuterRef("held_on")))
     is_unfinished = Q(submission__state=State.RETURNED) | Q(submission__state=State.SUBMITTED, unshown_cause__gt="")
     records = Activity.objects.filter(~is_locked, is_unfinished, organization=organization_id)
-    return records.exclude(is_part_of_matter()).annotate(because=last_return_reason("submission"))
+    return records.exclude(is_part_of_matter(today)).annotate(because=last_return_reason("submission"))
 
 
 def _describe(request: PageRequest, record: Unfinished) -> ToDo:
