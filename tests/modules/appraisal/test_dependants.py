@@ -16,7 +16,7 @@ from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.models import Activity
 from taizhang.modules.appraisal.actions import scores, sheets
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, ScoreRound
-from tests.modules.appraisal.appraised_branches import with_open_sheets, with_shown_scores
+from tests.modules.appraisal.appraised_branches import ABSENT, with_open_sheets, with_shown_scores
 from tests.modules.attempts import ACCEPTED, attempt
 from tests.support.dependants import list_stored_faults, without_dependant
 from tests.support.factories.appraisal import fill_in
@@ -85,7 +85,7 @@ def test_what_earlier_versions_allowed_is_listed_for_the_office_until_one_of_two
 
     second = announce_another(town)
     with without_dependant("appraisal.twice"):
-        gathering(town, "L07", id=sheet.activity_id)
+        gathering(town, "L07", id=sheet.activity_id, absences={branches.people[ABSENT]: ("leave", "出差")})
     assert list_stored_faults() == {"appraisal.twice": [second, sheet]}
     assert list_appraisals_to_do(town.district_officer) == set()
     note_stored_faults(by=SEED)
