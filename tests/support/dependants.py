@@ -2,9 +2,12 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import datetime
 from unittest.mock import patch
 
+from taizhang.config.repairs.catalogue import REPAIRS
 from taizhang.core import dependants
+from taizhang.core.actor import system_actor
 from taizhang.core.stored_faults import find_stored_faults
 
 
@@ -20,3 +23,10 @@ def without_dependant(code: str) -> Iterator[None]:
 def list_stored_faults() -> dict[str, list[object]]:
     """Return the stored rows whose basis does not hold, keyed by the code of their declaration."""
     return {dependant.code: rows for dependant, rows in find_stored_faults()}
+
+
+def run_repairs(*names: str, at: datetime) -> None:
+    """Run some of the upgrade's repairs twice, as after an interruption."""
+    functions = {repair.name: repair.function for repair in REPAIRS}
+    for name in names * 2:
+        functions[name](by=system_actor(at))

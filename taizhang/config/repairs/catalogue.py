@@ -14,7 +14,8 @@ from taizhang.domain.assessments.actions.outdated import update_outdated_marks
 from taizhang.domain.assignments.actions.demands import merge_demands
 from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
 from taizhang.domain.records.actions.doubts import mark_unshown_records
-from taizhang.domain.records.actions.unissuing import delete_uncovered_duties
+from taizhang.domain.records.actions.unissuing import delete_kept_duties, delete_uncovered_duties
+from taizhang.domain.second_looks.actions.leftovers import note_kept_corrections
 from taizhang.modules.dues.actions.records import update_stale_records
 
 # Earlier versions noted no pending repairs, so one of their upgrades may have stopped before any of these.
@@ -28,6 +29,8 @@ REPAIRS = (
     Repair("people of applications", link_stored_applicants, before=FORMAT_26),
     Repair("repeated demands", merge_demands, before=FORMAT_26),
     Repair("duties of undone imports", delete_uncovered_duties, before=FORMAT_26),
+    Repair("kept duties of undone imports", delete_kept_duties, before=FORMAT_26),
+    Repair("corrections of revoked verdicts", note_kept_corrections, before=FORMAT_26),
     Repair("sums of dues", update_stale_records, before=FORMAT_26),
     Repair("baseless vetoes", lift_stored_vetoes, before=FORMAT_26),
     Repair("outdated results", update_outdated_marks, before=FORMAT_26),

@@ -11,8 +11,8 @@ class RecordsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def provide_receivers(self) -> None:
-        """Connect the signal receivers."""
-        from taizhang.domain.records import receivers  # noqa: F401
+        """Connect the signal receivers, and declare what earlier versions left behind."""
+        from taizhang.domain.records import leftovers, receivers  # noqa: F401
 
     def provide_import_kinds(self) -> None:
         """Register the import of meetings."""

@@ -8,3 +8,7 @@ class SecondLooksConfig(AppConfig):
 
     name = "taizhang.domain.second_looks"
     label = "second_looks"
+
+    def provide_receivers(self) -> None:
+        """Declare what earlier versions left behind."""
+        from taizhang.domain.second_looks import leftovers  # noqa: F401

@@ -2,9 +2,12 @@
 
 from datetime import UTC, date, datetime, timedelta
 from itertools import count
+from unittest.mock import patch
 
 import pytest
 
+from taizhang.core.models import AuditEntry
+from taizhang.core.stored_faults import EXAMINED
 from taizhang.domain.cases.models import BatchAnswer, Verdict
 from taizhang.domain.records.actions.corrections import withdraw_correction
 from taizhang.domain.records.actions.doubts import DoubtAnswer
@@ -15,9 +18,10 @@ from taizhang.domain.second_looks.actions.batches import BatchVerdict, judge_bat
 from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict, withdraw_verdict
 from taizhang.domain.second_looks.batches import load_import_batch
 from tests.domain.refusals import refused
+from tests.support.dependants import run_repairs
 from tests.support.factories.meeting_lists import list_lines, meeting, take
 from tests.support.ledger_state import read_ledger
-from tests.support.scenarios.district import actor, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering, read_to_do
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
@@ -106,3 +110,36 @@ def test_each_verdict_on_a_record_is_revoked_completely_and_can_be_given_again(t
         withdraw_verdict(look=look, by=now(town.district_officer))
         assert (read_ledger(TODAY), look.reviewer) == (approved, town.street)
     assert [*records(), *approvals()] == []
+
+
+@pytest.mark.parametrize(
+    ("row", "answer", "stays"),
+    [
+        (MOVED, BatchAnswer.ON_TIME, False),
+        (MOVED, BatchAnswer.NOT_ACCEPTED, True),
+        (LECTURE | {"召开日期": "2018-03-29"}, BatchAnswer.NOT_ACCEPTED, False),
+    ],
+)
+def test_a_correction_that_outlasted_its_verdict_is_listed_while_it_lacks_one(town, settings, row, answer, stays):
+    settings.TODAY = TODAY
+    judge(town, send(town, [LECTURE]))
+    second = send(town, [row])
+    look = judge(town, second)
+    address = f"/records/{Activity.objects.get().pk}/"
+    run_repairs("corrections of revoked verdicts", at=now(town.district_officer).at)
+    assert not AuditEntry.objects.filter(verb=EXAMINED).exists()
+
+    with patch("taizhang.domain.second_looks.actions.batches.reopen_corrections"):
+        revoke(town, look)
+    stored = read_ledger(TODAY)
+    run_repairs("corrections of revoked verdicts", at=now(town.district_officer).at)
+    assert read_ledger(TODAY) == stored
+    assert address in read_to_do(browser_of(town.district_officer))
+    assert AuditEntry.objects.filter(verb=EXAMINED).count() == 1
+
+    judge(town, second, answer)
+    assert (address in read_to_do(browser_of(town.district_officer))) == stays
+    if stays:
+        judge(town, send(town, [LECTURE]))
+        assert Activity.objects.get().place == "活动室"
+        assert address not in read_to_do(browser_of(town.district_officer))

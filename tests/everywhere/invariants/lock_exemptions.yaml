@@ -195,6 +195,9 @@ exempt:
   records.complete_covered:
     writes: duties.* records.Claim
     because: It issues in the same way as issue_covered.
+  records.delete_kept_duties:
+    writes: duties.* records.Claim
+    because: It deletes duties in the same way as withdraw_covered.
   records.delete_uncovered_duties:
     writes: duties.* records.Claim
     because: It deletes duties in the same way as withdraw_covered.

@@ -3,15 +3,17 @@
 The records that met them stay, and count for another duty if there is one.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from datetime import datetime
+from uuid import UUID
 
 from django.db.models import Q
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
+from taizhang.core.stored_faults import list_noted_keys, note_faults
 from taizhang.core.undo.undoing import MOST_NAMED
 from taizhang.domain.duties.actions.waivers import lock_duties
 from taizhang.domain.duties.begun_periods import is_left_out, select_unlocked_duties
@@ -26,6 +28,7 @@ from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.domain.records.actions.earlier_entries import count_earlier_entries
 from taizhang.domain.records.actions.points import update_record_points
 from taizhang.domain.records.facts import FACTS_SOURCE
+from taizhang.domain.records.kept_duties import KEPT_DUTIES, find_kept_duty_ids, find_unrequired_ids
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.records.notifications import withdraw_doubted_notices
 from taizhang.domain.records.required_duties import find_required_ids
@@ -53,13 +56,26 @@ def delete_duties_no_longer_required(since: datetime, label: str, by: Actor) -> 
 
 @action
 def delete_uncovered_duties(*, by: Actor) -> None:
-    """Delete the duties that versions before format 26 waived when their import was undone.
+    """Delete the duties that versions before format 26 waived when their import was undone, or that had to be kept.
 
     Those of a locked period stay until it is unlocked.
     """
-    because = in_site_language(REASON)
-    if count := delete_duties(Duty.objects.filter(waiver__lapsed=True, waiver__because=because), by):
-        note(Note("duties.uncover", None, by, label=because, details={"count": count}))
+    waived = Duty.objects.filter(waiver__lapsed=True, waiver__because=in_site_language(REASON))
+    noted = Duty.objects.filter(pk__in=list_noted_keys(KEPT_DUTIES))
+    _delete_left_behind({*waived.values_list("pk", flat=True), *find_unrequired_ids(noted, by.on)}, by)
+
+
+@action
+def delete_kept_duties(*, by: Actor) -> None:
+    """Delete the duties that versions before format 26 kept in force when their import was undone.
+
+    Those that a lock or an office's waiver holds are noted for the district office, and for `delete_uncovered_duties`.
+    """
+    wait_for_lock(AdvisoryLock.ISSUE)
+    keys = find_kept_duty_ids(by.on)
+    _delete_left_behind(keys, by)
+    if held := list(Duty.objects.filter(pk__in=keys).exclude(pk__in=list_noted_keys(KEPT_DUTIES))):
+        note_faults({KEPT_DUTIES: held}, by)
 
 
 def delete_duties(candidates: DutyQuerySet, by: Actor) -> int:
@@ -95,10 +111,21 @@ def delete_duties(candidates: DutyQuerySet, by: Actor) -> int:
     return len(keys)
 
 
-def _refuse_waived(duties: DutyQuerySet) -> None:
+def _delete_left_behind(keys: Collection[UUID], by: Actor) -> None:
+    """Delete the duties `keys` of an undone import, except those that a lock or an office's waiver holds."""
+    duties = Duty.objects.filter(pk__in=keys)
+    if count := delete_duties(duties.exclude(pk__in=_filter_waived(duties).values("pk")), by):
+        note(Note("duties.uncover", None, by, label=in_site_language(REASON), details={"count": count}))
+
+
+def _filter_waived(duties: DutyQuerySet) -> DutyQuerySet:
+    """Filter `duties` to those that an office has waived, or has asked to waive."""
     is_waived = Q(waiver__lapsed=False) & ~is_left_out()
-    waived = duties.filter(is_waived | judged(None, JudgementKind.WAIVER_PENDING)).select_related("standard")
-    shown = waived[:MOST_NAMED]
+    return duties.filter(is_waived | judged(None, JudgementKind.WAIVER_PENDING))
+
+
+def _refuse_waived(duties: DutyQuerySet) -> None:
+    shown = _filter_waived(duties).select_related("standard")[:MOST_NAMED]
     if named := [name_with_address(f"{duty.standard} {duty.occurrence}", f"/duties/{duty.pk}/") for duty in shown]:
         raise Refused(
             N_("This can no longer be undone, as later entries build on it: {things}."),

@@ -24,7 +24,7 @@ LISTED_FOR = timedelta(days=365)
 
 @dataclass(frozen=True, slots=True)
 class Examination:
-    """An audit entry with the keys of the faulty rows by the code of their dependant."""
+    """An audit entry with the keys of the faulty rows by the code of their kind."""
 
     at: datetime
     details: dict[str, list[str]]
@@ -44,11 +44,11 @@ def _describe(today: date, examinations: list[Examination]) -> Iterator[ToDo]:
     """Look at the noted rows again. Unlike other sources this runs queries, but only in a district that had faults."""
     for examination in examinations:
         age = today - timezone.localdate(examination.at)
-        for dependant, row in find_unsolved(examination.details if age <= LISTED_FOR else {}):
+        for kind, row in find_unsolved(examination.details if age <= LISTED_FOR else {}):
             yield ToDo(
-                dependant.label(row),
-                gettext(dependant.fault),
-                dependant.address(row) if dependant.address else "",
+                kind.label(row),
+                gettext(kind.fault),
+                kind.address(row) if kind.address else "",
                 "review",
                 gettext("View and correct"),
                 about=row.pk,
