@@ -62,6 +62,22 @@ def act_once(request: PageRequest, body: Sent, act: Callable[[], object]) -> boo
     return not is_repeated
 
 
+def change_item[T: BaseModel](
+    request: PageRequest, body: Sent, *, lock: Callable[[], object], read: Callable[[], T], act: Callable[[], object]
+) -> T | Created:
+    """Call `act` if the If-Match header names the item that `read` returns, and return the changed item.
+
+    `lock` keeps the item as it is from the comparison on. A repeated request does not call `act` again.
+    """
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
+            lock()
+            require_match(request, read())
+            act()
+        answer = read()
+    return answer if is_repeated else Created(answer)
+
+
 def refuse_used_identifier(rows: QuerySet[Any]) -> None:
     """Refuse a client-chosen ID that is already in use. `rows` is the query for existing rows with that ID."""
     if rows.exists():

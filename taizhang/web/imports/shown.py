@@ -119,7 +119,10 @@ def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
 
 
 def refuse_stale(request: PageRequest, run: ImportRun) -> None:
-    """Refuse to apply an import if its answers have changed since the submitted preview page was rendered."""
+    """Refuse to apply an import if its answers have changed since the submitted preview page was rendered.
+
+    The rule of `core/unseen.py` does not cover this, because the uploader changed them, in another window.
+    """
     if run.state == ImportState.PREVIEWED and request.POST.get("seen") not in (None, _hash_answers(run)):
         raise Refused(
             N_("The reading of this file was changed in another window. Nothing was imported."),

@@ -254,3 +254,16 @@ def test_guests_are_named_and_stay_when_something_else_is_changed(program, cast)
     assert program("recorder", Permission.RECORDS_VIEW).get(where).json()["guest_names"] is None
     many = sent(cast, guest_names=["客人"] * 101)
     assert problem(recorder.post("activities", many)) == (422, "api.shape")
+
+
+@pytest.mark.parametrize("answer", ["approval", "return"])
+def test_a_record_that_was_revised_since_its_submission_was_read_is_not_decided(program, cast, answer):
+    recorder, officer = program("recorder"), program("street_officer")
+    made = recorder.post("activities", sent(cast, place="会议室"))
+    where = f"submissions/{Activity.objects.get(pk=made.json()['id']).submission_id}"
+    tag = officer.get(where).headers["ETag"]
+    revised = recorder.put(made.json()["href"], sent(cast, place="活动室"), if_match=made.headers["ETag"])
+    assert revised.status_code == 200
+    body = {"because": "名单不全"} if answer == "return" else {}
+    assert problem(officer.post(f"{where}/{answer}", {"id": new(), **body}, if_match=tag)) == (412, "api.stale")
+    assert officer.change(f"{where}/{answer}", where, **body).status_code == 201

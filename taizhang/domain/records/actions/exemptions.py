@@ -27,7 +27,8 @@ def decide_exemptions(
 ) -> ExemptionDecision:
     """Confirm or refuse a branch's unusually high number of members who are exempt from attendance.
 
-    `seen` is the number that the office was shown. The action is refused if it has changed.
+    `seen` is the number that the office was shown. The action is refused if it has changed. It is counted from the
+    roster and the records, so no audit note could name what it rests on.
     """
     because = GENERAL_REASON.clean(because) if confirmed else require_reason(because)
     earlier = _lock_decision(organization_id, by)

@@ -31,7 +31,10 @@ from taizhang.kernel.workflow import Move, State
 
 @dataclass(frozen=True, slots=True)
 class VerdictEntry:
-    """The input for a verdict on a record's approval. `round` identifies the approval that the judge has read."""
+    """The input for a verdict on a record's approval. `round` identifies the approval that the judge has read.
+
+    Programs and reinstated verdicts name the approval only by its round, so `core/unseen.py` does not cover them.
+    """
 
     verdict: Verdict
     round: int

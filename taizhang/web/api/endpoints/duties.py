@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date, datetime
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -19,8 +20,8 @@ from taizhang.domain.duties.queries import find_fulfilment_and_waiver
 from taizhang.domain.duties.timeliness import find_recording_deadline, with_timeliness
 from taizhang.domain.records.models import Activity
 from taizhang.web.api.endpoint import get, post, read_filter
-from taizhang.web.api.idempotency import run_once
-from taizhang.web.api.responses import Created, Page, api_address, paginate, require_match
+from taizhang.web.api.idempotency import change_item
+from taizhang.web.api.responses import Created, Page, api_address, paginate
 from taizhang.web.api.schemas import Because, OrganizationRef, PersonRef, Wording, organization_of, person_of
 from taizhang.web.duties import lists
 from taizhang.web.duties.labels import describe_state
@@ -129,14 +130,13 @@ def withdrawal(request: PageRequest, key: UUID, body: Because) -> Duty | Created
 
 def _change(request: PageRequest, key: UUID, body: Because, act: Any) -> Duty | Created:
     stored_duty = find_duty(request, key)
-    with run_once(request, body) as is_repeated:
-        if is_repeated:
-            return build_duty(request, key)
-        # The duty stays locked while the ETag is compared.
-        Owed.objects.select_for_update(of=("self",), no_key=True).get(pk=key)
-        require_match(request, build_duty(request, key))
-        act(duty=stored_duty, because=body.because, by=request.by)
-    return Created(build_duty(request, key))
+    return change_item(
+        request,
+        body,
+        lock=Owed.objects.select_for_update(of=("self",), no_key=True).filter(pk=key).get,
+        read=partial(build_duty, request, key),
+        act=partial(act, duty=stored_duty, because=body.because, by=request.by),
+    )
 
 
 def build_duty(request: PageRequest, key: UUID) -> Duty:

@@ -95,7 +95,12 @@ def objection_withdrawal(request: PageRequest, key: UUID, body: Sent) -> Finding
 
 
 @post(
-    "findings/{uuid:key}/objection/answer", "finding_objection_answer", Permission.SCORES_ANSWER, Finding, matched=True
+    "findings/{uuid:key}/objection/answer",
+    "finding_objection_answer",
+    Permission.SCORES_ANSWER,
+    Finding,
+    matched=True,
+    decides=True,
 )
 def objection_answer(request: PageRequest, key: UUID, body: FindingAnswerSent) -> Finding | Created:
     """Answer an objection to a finding. Upholding it withdraws the finding."""
@@ -104,7 +109,7 @@ def objection_answer(request: PageRequest, key: UUID, body: FindingAnswerSent) -
     return change_finding(request, finding, body, act)
 
 
-@post("findings/{uuid:key}/veto", "finding_veto", Permission.SCORES_CLOSE, Finding, matched=True)
+@post("findings/{uuid:key}/veto", "finding_veto", Permission.SCORES_CLOSE, Finding, matched=True, decides=True)
 def veto(request: PageRequest, key: UUID, body: VetoSent) -> Finding | Created:
     """Apply or decline the veto for false records against the finding's organisation.
 

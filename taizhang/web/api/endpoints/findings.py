@@ -450,7 +450,7 @@ class DeductionSent(Sent):
     clause: Word
 
 
-@post("findings/{uuid:key}/acceptance", "finding_acceptance", RAISE, Finding, matched=True)
+@post("findings/{uuid:key}/acceptance", "finding_acceptance", RAISE, Finding, matched=True, decides=True)
 def acceptance(request: PageRequest, key: UUID, body: AcceptanceSent) -> Finding | Created:
     """Accept a finding's rectification and close the finding.
 
@@ -459,7 +459,7 @@ def acceptance(request: PageRequest, key: UUID, body: AcceptanceSent) -> Finding
     return _decide(request, key, body, accept_rectification)
 
 
-@post("findings/{uuid:key}/return", "finding_return", RAISE, Finding, matched=True)
+@post("findings/{uuid:key}/return", "finding_return", RAISE, Finding, matched=True, decides=True)
 def returning(request: PageRequest, key: UUID, body: ReturnSent) -> Finding | Created:
     """Send back a finding's insufficient rectification, with the reason and a new deadline."""
     return _decide(request, key, body, return_rectification)
@@ -498,7 +498,7 @@ def help_offer(request: PageRequest, key: UUID, body: Sent) -> Finding | Created
     return _decide(request, key, body, lambda finding, by: offer_help(organization=finding.organization_id, by=by))
 
 
-@post("findings/{uuid:key}/recheck", "finding_recheck", RAISE, Finding, matched=True)
+@post("findings/{uuid:key}/recheck", "finding_recheck", RAISE, Finding, matched=True, decides=True)
 def rechecking(request: PageRequest, key: UUID, body: RecheckSent) -> Finding | Created:
     """Record whether a finding's rectification is still effective. A problem that is back becomes a new finding."""
     entry = RecheckEntry(**body.model_dump(exclude={"id"}))

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import date, datetime
+from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -23,8 +24,8 @@ from taizhang.domain.reports.letterheads import list_confirmations, write_letter
 from taizhang.kernel.text.document_numbers import LONGEST_NUMBER
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.endpoints.findings import require_matching_finding
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
-from taizhang.web.api.responses import Created, api_address, require_match
+from taizhang.web.api.idempotency import change_item, refuse_used_identifier, run_once
+from taizhang.web.api.responses import Created, api_address
 from taizhang.web.api.schemas import Because, Count, Day, Limit, Prose, Sent, Word, find_person
 from taizhang.web.inspections.findings.lookups import (
     RAISE,
@@ -121,13 +122,13 @@ def issue(request: PageRequest, key: UUID, body: LetterSent) -> Letter | Created
     return answer if is_repeated else Created(answer)
 
 
-@post("letters/{uuid:key}/receipt", "letter_receipt", RECTIFY, Letter, matched=True)
+@post("letters/{uuid:key}/receipt", "letter_receipt", RECTIFY, Letter, matched=True, decides=True)
 def receipt(request: PageRequest, key: UUID, body: Sent) -> Letter | Created:
     """Confirm that the organisation has read a formal letter."""
     return _change(request, find_answerable_letter(request, key), body, confirm_receipt)
 
 
-@post("letters/{uuid:key}/answer", "letter_answer", RECTIFY, Letter, matched=True)
+@post("letters/{uuid:key}/answer", "letter_answer", RECTIFY, Letter, matched=True, decides=True)
 def answer(request: PageRequest, key: UUID, body: AnswerSent) -> Letter | Created:
     """Answer a formal letter. The answer can be changed until the letter is recalled."""
     return _change(request, find_answerable_letter(request, key), body, answer_letter)
@@ -140,12 +141,15 @@ def recall(request: PageRequest, key: UUID, body: Because) -> Letter | Created:
 
 
 def _change(request: PageRequest, stored_letter: Written, body: Sent, act: Callable[..., Any]) -> Letter | Created:
-    with run_once(request, body) as is_repeated:
-        if not is_repeated:
-            # Lock the finding first, in the same order as the actions do.
-            Found.objects.select_for_update(no_key=True).get(pk=stored_letter.finding_id)
-            Written.objects.select_for_update(of=("self",)).get(pk=stored_letter.pk)
-            require_match(request, letter(request, stored_letter.pk))
-            act(letter=stored_letter, **body.model_dump(exclude={"id"}), by=request.by)
-        result = letter(request, stored_letter.pk)
-    return result if is_repeated else Created(result)
+    def lock() -> None:
+        # Lock the finding first, in the same order as the actions do.
+        Found.objects.select_for_update(no_key=True).get(pk=stored_letter.finding_id)
+        Written.objects.select_for_update(of=("self",)).get(pk=stored_letter.pk)
+
+    return change_item(
+        request,
+        body,
+        lock=lock,
+        read=partial(letter, request, stored_letter.pk),
+        act=partial(act, letter=stored_letter, **body.model_dump(exclude={"id"}), by=request.by),
+    )

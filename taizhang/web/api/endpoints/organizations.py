@@ -38,7 +38,7 @@ from taizhang.domain.orgs.offices import WITH_OFFICE
 from taizhang.domain.orgs.terms import get_term_years
 from taizhang.kernel.periods import Span
 from taizhang.web.api.endpoint import get, post, read_filter
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
+from taizhang.web.api.idempotency import change_item, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Items, Number, Page, api_address, day_parameter, paginate, require_match
 from taizhang.web.api.schemas import (
     BrieflyBecause,
@@ -357,14 +357,12 @@ def change_organization(
     """
     place = find_latest_placement(request, code)
     refuse_own_placement(request, place)
-    with run_once(request, body) as is_repeated:
-        if not is_repeated:
-            lock_tree()  # The tree stays locked while the ETag is compared.
-            require_match(request, organization(request, code))
-            act(place.organization)
-            find_latest_placement(request, code)
-        answer = organization(request, code)
-    return answer if is_repeated else Created(answer)
+
+    def change() -> None:
+        act(place.organization)
+        find_latest_placement(request, code)
+
+    return change_item(request, body, lock=lock_tree, read=partial(organization, request, code), act=change)
 
 
 def find_latest_placement(request: PageRequest, code: str) -> Placement:

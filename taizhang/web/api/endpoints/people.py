@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from datetime import date
+from functools import partial
 from typing import Annotated, Any, Literal
 from uuid import UUID
 
@@ -26,8 +27,8 @@ from taizhang.domain.orgs.models.person import Ending, Registration, Sex, Standi
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import get, post, read_filter
 from taizhang.web.api.endpoints.transfers import IncomingLetterSent, register_with_letter
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
-from taizhang.web.api.responses import Created, Page, api_address, paginate, require_match
+from taizhang.web.api.idempotency import change_item, refuse_used_identifier, run_once
+from taizhang.web.api.responses import Created, Page, api_address, paginate
 from taizhang.web.api.schemas import (
     BrieflyBecause,
     Day,
@@ -357,13 +358,13 @@ def _change(request: PageRequest, key: UUID, body: Sent, act: Callable[[Register
     The If-Match header must match the person's ETag. A repeated request does not call `act` again.
     """
     stored_person = find_person(request, key)
-    with run_once(request, body) as is_repeated:
-        if not is_repeated:
-            Registered.objects.select_for_update().get(pk=key)  # The person stays locked while the ETag is compared.
-            require_match(request, person(request, key))
-            act(stored_person)
-        answer = person(request, key)
-    return answer if is_repeated else Created(answer)
+    return change_item(
+        request,
+        body,
+        lock=Registered.objects.select_for_update().filter(pk=key).get,
+        read=partial(person, request, key),
+        act=partial(act, stored_person),
+    )
 
 
 def _find_identifier(body: PersonSent) -> UUID:

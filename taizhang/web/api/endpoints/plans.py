@@ -5,6 +5,7 @@ They always concern one organisation, because plans are not counted in any stati
 
 from collections.abc import Callable
 from datetime import date
+from functools import partial
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -20,8 +21,8 @@ from taizhang.domain.records.planning import PlanEntry
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
 from taizhang.web.api.endpoint import TEXT, get, post
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
-from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
+from taizhang.web.api.idempotency import change_item, refuse_used_identifier, run_once
+from taizhang.web.api.responses import Created, Items, Page, api_address, paginate
 from taizhang.web.api.schemas import Code, OrganizationRef, Sent, build_body, organization_of, read_body
 from taizhang.web.records.calendar.plans import PlanSummary, find_plan
 from taizhang.web.ui.pages import PageRequest, find_organization
@@ -129,14 +130,14 @@ def _act(
     request: PageRequest, key: UUID, body: Sent, act: Callable[..., object], **values: Any
 ) -> GatheringPlan | Created:
     stored = find_plan(request, key)
-    with run_once(request, body) as is_repeated:
-        if is_repeated:
-            return plan(request, key)
-        # Lock the organisation, as the actions do.
-        Organization.objects.select_for_update(no_key=True).get(pk=stored.organization_id)
-        require_match(request, plan(request, key))
-        act(plan=stored, **values, by=request.by)
-    return Created(plan(request, key))
+    # Lock the organisation, as the actions do.
+    return change_item(
+        request,
+        body,
+        lock=Organization.objects.select_for_update(no_key=True).filter(pk=stored.organization_id).get,
+        read=partial(plan, request, key),
+        act=partial(act, plan=stored, **values, by=request.by),
+    )
 
 
 def _read_entry(body: GatheringPlanSent) -> PlanEntry:

@@ -11,7 +11,7 @@ from pydantic import Field
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.procedures.admission.actions.probationers import continue_probationer
-from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry
+from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry, lock_entry
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.steps import NOTE, confirm_step, return_step, undo_step
@@ -346,6 +346,7 @@ def entry_change(request: PageRequest, key: UUID, body: ValuesSent) -> RegisterE
     stored_entry = get_entry(request, key, WRITE)
     with run_once(request, body) as is_repeated:
         if not is_repeated:
+            lock_entry(stored_entry)
             require_match(request, _describe_entries(request, [get_entry(request, key)])[0])
             change_entry(entry=stored_entry, values=body.values, because=body.because, by=request.by)
     return _load_and_describe_entry(request, key)

@@ -453,13 +453,13 @@ def handover(request: PageRequest, key: UUID, body: HandoverSent) -> Report | Cr
     return change_report(request, find_own_report(request, key), body, act)
 
 
-@post("reports/{uuid:key}/approval", "report_approval", WRITE, Report, matched=True)
+@post("reports/{uuid:key}/approval", "report_approval", WRITE, Report, matched=True, decides=True)
 def approval(request: PageRequest, key: UUID, body: Sent) -> Report | Created:
     """Approve a draft report as checked. Its author cannot do this."""
     return change_report(request, find_own_report(request, key), body, actions.approve_report)
 
 
-@post("reports/{uuid:key}/return", "report_return", WRITE, Report, matched=True)
+@post("reports/{uuid:key}/return", "report_return", WRITE, Report, matched=True, decides=True)
 def returning(request: PageRequest, key: UUID, body: Because) -> Report | Created:
     """Send a checked report back for changes, with the reason."""
     return change_report(
@@ -467,7 +467,7 @@ def returning(request: PageRequest, key: UUID, body: Because) -> Report | Create
     )
 
 
-@post("reports/{uuid:key}/signature", "report_signature", SIGN, Report, matched=True)
+@post("reports/{uuid:key}/signature", "report_signature", SIGN, Report, matched=True, decides=True)
 def signature(request: PageRequest, key: UUID, body: SignatureSent) -> Report | Created:
     """Sign a checked report, which then gets its number and becomes final."""
     act = partial(handovers.sign_passed_report, signature=actions.Signature(body.document_number))
@@ -486,7 +486,7 @@ def renumbering(request: PageRequest, key: UUID, body: RenumberingSent) -> Repor
     return answer if before else Created(answer)
 
 
-@post("reports/{uuid:key}/issue", "report_issue", WRITE, Report, matched=True)
+@post("reports/{uuid:key}/issue", "report_issue", WRITE, Report, matched=True, decides=True)
 def issue(request: PageRequest, key: UUID, body: IssueSent) -> Report | Created:
     """Issue a signed report to the chosen post holders in lower organisations. They get it in their message digest."""
     audience = Audience(tuple(body.kinds), tuple(body.categories), tuple(body.posts))

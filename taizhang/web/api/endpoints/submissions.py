@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -16,8 +17,8 @@ from taizhang.domain.reviews.models import Step
 from taizhang.domain.reviews.models import Submission as Handed
 from taizhang.web.api.doubts import DoubtFields, load_doubt_fields
 from taizhang.web.api.endpoint import get, post, read_filter
-from taizhang.web.api.idempotency import run_once
-from taizhang.web.api.responses import Created, Page, api_address, paginate, require_match
+from taizhang.web.api.idempotency import change_item
+from taizhang.web.api.responses import Created, Page, api_address, paginate
 from taizhang.web.api.schemas import Because, OrganizationRef, Reason, Sent, organization_of
 from taizhang.web.records.lookups import record_not_found
 from taizhang.web.reviews.lists import REVIEW, QueueFilter, find_reviewable_records, find_waiting
@@ -105,7 +106,7 @@ def submission(request: PageRequest, key: UUID) -> Submission:
     return build_submission(request, key)
 
 
-@post("submissions/{uuid:key}/approval", "submission_approval", REVIEW, Submission, matched=True)
+@post("submissions/{uuid:key}/approval", "submission_approval", REVIEW, Submission, matched=True, decides=True)
 def approval(request: PageRequest, key: UUID, body: ApprovalSent) -> Submission | Created:
     """Approve a submitted record. The duties that it covers are then met, and its points are posted.
 
@@ -115,7 +116,7 @@ def approval(request: PageRequest, key: UUID, body: ApprovalSent) -> Submission 
     return _change(request, key, body, lambda: approve_records(submission_ids=[key], answer=answer, by=request.by))
 
 
-@post("submissions/{uuid:key}/return", "submission_return", REVIEW, Submission, matched=True)
+@post("submissions/{uuid:key}/return", "submission_return", REVIEW, Submission, matched=True, decides=True)
 def sent_back(request: PageRequest, key: UUID, body: Because) -> Submission | Created:
     """Send a submitted record back to its branch, with the reason."""
     return _change(request, key, body, lambda: send_back_record(submission_id=key, because=body.because, by=request.by))
@@ -131,14 +132,13 @@ def reversal(request: PageRequest, key: UUID, body: Because) -> Submission | Cre
 
 def _change(request: PageRequest, key: UUID, body: Sent, act: Any) -> Submission | Created:
     build_submission(request, key)
-    with run_once(request, body) as is_repeated:
-        if is_repeated:
-            return build_submission(request, key)
-        # The submission stays locked while the ETag is compared.
-        Handed.objects.select_for_update(of=("self",)).filter(pk=key).first()
-        require_match(request, build_submission(request, key))
-        act()
-    return Created(build_submission(request, key))
+    return change_item(
+        request,
+        body,
+        lock=Handed.objects.select_for_update(of=("self",)).filter(pk=key).first,
+        read=partial(build_submission, request, key),
+        act=act,
+    )
 
 
 def build_submission(request: PageRequest, key: UUID) -> Submission:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import datetime
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -23,8 +24,8 @@ from taizhang.domain.reports.wording import Wording as Words
 from taizhang.domain.reports.wording import parse_wording, unpack_wording, wording_as_text
 from taizhang.web.api.endpoint import TEXT, get, post
 from taizhang.web.api.endpoints.reports import ReportWording, WordingSent, build_wording
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
-from taizhang.web.api.responses import Created, Items, api_address, require_match
+from taizhang.web.api.idempotency import change_item, refuse_used_identifier, run_once
+from taizhang.web.api.responses import Created, Items, api_address
 from taizhang.web.api.schemas import Name, Sent, Wording
 from taizhang.web.reports.editor import find_tables
 from taizhang.web.reports.lookups import WRITE, find_office
@@ -138,7 +139,7 @@ def trial(request: PageRequest, key: UUID) -> Trial:
     return Trial(title=document.title, text=wording_as_text(Words(document.title, document.blocks)))
 
 
-@post("templates/versions/{uuid:key}/publication", "template_publication", WRITE, Template, matched=True)
+@post("templates/versions/{uuid:key}/publication", "template_publication", WRITE, Template, matched=True, decides=True)
 def publication(request: PageRequest, key: UUID, body: Sent) -> Template | Created:
     """Publish a version of a document template, so that new documents use it."""
     return _change(request, key, body, publish_template)
@@ -152,14 +153,13 @@ def withdrawal(request: PageRequest, key: UUID, body: Sent) -> Template | Create
 
 def _change(request: PageRequest, key: UUID, body: Sent, act: Callable[..., object]) -> Template | Created:
     stored_template = find_own_template(request, key)
-    with run_once(request, body) as is_repeated:
-        if not is_repeated:
-            # The template stays locked while the ETag is compared.
-            Kept.objects.select_for_update(of=("self",)).get(pk=key)
-            require_match(request, template(request, key))
-            act(template=stored_template, by=request.by)
-        answer = template(request, key)
-    return answer if is_repeated else Created(answer)
+    return change_item(
+        request,
+        body,
+        lock=Kept.objects.select_for_update(of=("self",)).filter(pk=key).get,
+        read=partial(template, request, key),
+        act=partial(act, template=stored_template, by=request.by),
+    )
 
 
 def _office(request: PageRequest) -> Placement:
