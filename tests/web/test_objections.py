@@ -10,9 +10,12 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.models import Deviation, Objection, Override
 from taizhang.domain.cases.models import VerdictObjection
 from taizhang.domain.inspections.models import FindingObjection
+from taizhang.domain.notices.waiting import find_notices_to_act_on
+from taizhang.web.ui.clock import now
 from tests.support.factories import assessments, cases, inspections, schemes
 from tests.support.factories.access import grant
-from tests.support.scenarios.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering, read_to_do
+from tests.web.returned import read_return
 
 pytestmark = pytest.mark.slow
 TEXT = "<b>会议</b>确已召开" + "。" * 1987
@@ -112,11 +115,47 @@ def test_users_are_not_asked_to_answer_what_they_raised_marked_or_named(signed_i
     assert count_waiting(district, "finding-objections") == 0
 
 
-def test_a_proposed_score_is_decided_on_the_to_do_page(signed_in, cast, preview):
-    district = signed_in("district_officer")
-    assessments.override(preview, kind=Deviation.OVERRIDE, organization=cast.first, units=61_500_000)
+def test_a_proposed_score_is_sent_back_with_a_reason_which_its_proposer_reads_until_that_is_undone(
+    signed_in, cast, preview
+):
+    grant(cast.street_officer, Role.DISTRICT_OFFICE, cast.district)
+    proposer, district = signed_in("street_officer"), signed_in("district_officer")
+    values = {"kind": Deviation.OVERRIDE, "organization": cast.first, "proposed_by_id": cast.street_officer.person_id}
+    override = assessments.override(preview, units=61_500_000, **values)
+    rejection, reopening = (f"/scores/deviations/{override.pk}/{move}/" for move in ("rejection", "reopening"))
+    page = f"/scores/assessments/{preview.pk}/"
+    because = "缺少<会议>记录"
+
+    def list_told():
+        notices = find_notices_to_act_on(cast.street_officer, now()).count()
+        return [because in read_return(read_page(proposer, page)), notices == 1]
+
+    def list_undoings(browser):
+        return read_page(browser, "/inbox/?view=done").xpath(f"//form[@action='{reopening}']")
+
     queue = read_page(district, "/inbox/?kind=overrides")
     assert "61.50" in queue.find_class("tz-decision-effect")[0].text
     assert find_button(queue, "通过") is not None
-    press(district, queue, "退回")
-    assert Override.objects.get().rejected_at
+    assert read_page(district, page).xpath(f"//form[@action='{rejection}']//*[@name='because']")
+    [form] = queue.xpath(f"//form[.//*[@formaction='{rejection}']][.//*[@name='because']]")
+    district.post(rejection, dict(form.form_values()))
+    assert Override.objects.waiting().exists()
+    district.post(rejection, dict(form.form_values()) | {"because": because}, follow=True)
+    assert list_told() == [True, True]
+    assert "缺少" in read_to_do(proposer) and len(list_undoings(district)) == 1
+    assert because in read_page(district, page).text_content()
+
+    proposer.post(reopening)
+    assert not Override.objects.waiting().exists()
+    district.post(reopening)
+    assert Override.objects.waiting().exists()
+    assert not any(list_told()) and not list_undoings(district)
+
+    # A new proposal answers the return, and withdrawing it is no decision.
+    district.post(rejection, {"because": because}, follow=True)
+    again = assessments.override(preview, units=60_000_000, **values)
+    proposer.post(f"/scores/deviations/{again.pk}/rejection/")
+    district.post(reopening)
+    assert not Override.objects.waiting().exists()
+    assert not any(list_told()) and not list_undoings(district)
+    assert "近30天没有您办理过的事项" in proposer.get("/inbox/?view=done").text

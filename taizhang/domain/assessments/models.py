@@ -3,7 +3,7 @@
 from typing import Self
 
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils.translation import gettext
 from django_stubs_ext import WithAnnotations
 
@@ -279,6 +279,19 @@ class OverrideQuerySet(models.QuerySet["Override"]):
     def waiting(self) -> OverrideQuerySet:
         """Return the overrides that are neither confirmed nor rejected yet."""
         return self.filter(confirmed_at__isnull=True, rejected_at__isnull=True)
+
+    def not_replaced(self) -> OverrideQuerySet:
+        """Return the overrides after which no other of the same kind was proposed for the same results."""
+        later = Override.objects.filter(assessment=OuterRef("assessment"), kind=OuterRef("kind"), pk__gt=OuterRef("pk"))
+        is_replaced = Exists(later.filter(organization=OuterRef("organization")))
+        is_general_replaced = Q(organization=None) & Exists(later.filter(organization=None))
+        return self.filter(~is_replaced, ~is_general_replaced)
+
+    def in_stage(self) -> OverrideQuerySet:
+        """Return the overrides that fit their assessment's stage: only an unlocking fits locked results."""
+        is_locked = Q(assessment__stage=Stage.LOCKED)
+        is_unlocking = Q(kind=Deviation.UNLOCK)
+        return self.filter((is_locked & is_unlocking) | (~is_locked & ~is_unlocking))
 
 
 class Override(BaseModel):

@@ -13,6 +13,7 @@ from taizhang.domain.assessments.rules import name_assessment
 from taizhang.domain.assessments.scores import compare_revisions, load_scheme
 from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Word
@@ -104,6 +105,19 @@ def notify_proposed_override(override: Override, by: Actor) -> int:
         about=About("override", override.pk, name_assessment(assessment)),
         link=f"/scores/assessments/{assessment.pk}/",
         values={"name": by.name, "because": override.because},
+        by=by,
+    )
+
+
+def notify_rejected_override(override: Override, because: str, by: Actor) -> int:
+    """Tell the proposer of an override why it was sent back, unless that person is no longer stored."""
+    assessment = override.assessment
+    return notify(
+        people=list(Person.objects.filter(pk=override.proposed_by_id).values_list("pk", flat=True)),
+        kind=Kind.DEVIATION_RETURNED,
+        about=About("override", override.pk, name_assessment(assessment)),
+        link=f"/scores/assessments/{assessment.pk}/",
+        values={"name": by.name, "because": because},
         by=by,
     )
 

@@ -76,6 +76,7 @@ class Kind(StrEnum):
     SCORE_LOWERED = "score-lowered"
     SCORE_PUBLISHED = "score-published"
     DEVIATION_PROPOSED = "deviation-proposed"
+    DEVIATION_RETURNED = "deviation-returned"
     VETO_DECIDED = "veto-decided"
     FINDING_RAISED = "finding-raised"
     FINDING_WITHDRAWN = "finding-withdrawn"

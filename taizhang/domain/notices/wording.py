@@ -211,6 +211,9 @@ RULES: Mapping[Kind, NoticeRule] = {
     Kind.DEVIATION_PROPOSED: NoticeRule(
         N_("Second person needed"), N_("{name} proposed a special decision for “{about}”: {because}")
     ),
+    Kind.DEVIATION_RETURNED: NoticeRule(
+        N_("Special decision sent back"), N_("{name} returned your special decision for “{about}”: {because}")
+    ),
     Kind.VETO_DECIDED: NoticeRule(
         N_("Veto for false records"), N_("{outcome} in the assessment of {about}: {because}")
     ),

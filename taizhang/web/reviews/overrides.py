@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.days import end_of_day
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.assessments.models import Deviation, Override, Result
 from taizhang.domain.assessments.scores import load_scheme
 from taizhang.domain.assessments.waiting import is_outsider
@@ -59,9 +60,10 @@ def describe_open(request: PageRequest, override: Override) -> Decision:
 
 
 def _build_form(override: Override, seen: str = "") -> AnswerForm:
-    rejection = AnswerButton(gettext("Send back"), "", reverse("scores:rejection", args=[override.pk]), False)
+    rejection = AnswerButton.send_back("", reverse("scores:rejection", args=[override.pk]))
     confirmation = reverse("scores:confirmation", args=[override.pk])
-    return AnswerForm(confirmation, (AnswerButton.approve(""), rejection), hidden={"seen": seen}, reason_name="")
+    answers = (AnswerButton.approve(""), rejection)
+    return AnswerForm(confirmation, answers, hidden={"seen": seen}, max_length=GENERAL_REASON.max_length)
 
 
 def _find_current_results(rows: Sequence[Override]) -> dict[Any, tuple[int | None, str]]:

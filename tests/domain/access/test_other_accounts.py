@@ -74,7 +74,7 @@ def test_a_request_for_recovery_concerns_one_account_and_one_loss(cast):
 
     recoveries.issue_code(account=cast.leader, by=operator)
     assert list_requests() == {("audadmin", Loss.PASSWORD), ("shan", Loss.SECOND_FACTOR)}
-    recoveries.reject_recovery(recovery_id=requests["shan", Loss.SECOND_FACTOR].pk, by=confirmer)
+    recoveries.reject_recovery(recovery_id=requests["shan", Loss.SECOND_FACTOR].pk, because="本人未申请", by=confirmer)
     retention.sessions(NOW + RECOVERY_LIFETIME - timedelta(seconds=1))
     assert list_requests() == {("audadmin", Loss.PASSWORD)}
     retention.sessions(NOW + RECOVERY_LIFETIME)

@@ -329,7 +329,7 @@ def test_one_override_waits_at_a_time_and_a_rejected_one_is_not_confirmed(office
     override = office.propose(assessment, grade="fair")
     with refused("assessments.proposed-already"):
         office.propose(assessment, grade="fairly")
-    reject_override(override=override, by=COLLEAGUE)
+    reject_override(override=override, because="没有依据", by=COLLEAGUE)
     with refused("assessments.decided"):
         confirm_override(override=override, by=COLLEAGUE)
 

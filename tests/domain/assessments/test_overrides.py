@@ -14,6 +14,7 @@ from taizhang.domain.assessments.actions.overrides import (
     confirm_override,
     propose_override,
     reject_override,
+    reopen_override,
 )
 from taizhang.domain.assessments.calculation import (
     OverrideValues,
@@ -151,7 +152,9 @@ def test_one_proposal_waits_at_a_time_and_is_decided_once(cast):
     override = proposed(cast, assessment, grade="fair")
     assert refused(lambda: proposed(cast, assessment, grade="fairly")) == "assessments.proposed-already"
     reject_override(override=override, by=by(cast.district_officer, AFTER))
-    assert reject_override(override=override, by=by(cast.leader, AFTER)).rejected_at is not None
+    second = by(cast.leader, AFTER)
+    assert refused(lambda: reject_override(override=override, because="没有依据", by=second)) == "assessments.decided"
+    assert refused(lambda: reopen_override(override=override, by=second)) == "assessments.decided"
     assert refused(lambda: confirmed(cast, override)) == "assessments.decided"
     assert confirmed(cast, proposed(cast, assessment, grade="fairly")).revision == 2
 

@@ -356,6 +356,7 @@ undoes:
   - assessments.cancel_review_meeting
   - assessments.remove_review_report
   - assessments.remove_seat
+  - assessments.reopen_override
   - assessments.reopen_self_report
   - assessments.revoke_marks
   - assessments.revoke_use
@@ -637,6 +638,7 @@ internal:
   - records.correct_listed
   - records.correct_record
   - records.count_claims
+  - records.delete_kept_duties
   - records.delete_uncovered_duties
   - records.exclude_records
   - records.follow_facts
@@ -685,6 +687,7 @@ internal:
   - reviews.withdraw_submissions
   - second_looks.end_import_verdicts
   - second_looks.judge_quarter
+  - second_looks.note_kept_corrections
   - second_looks.reinstate_batch_verdict
   - second_looks.withdraw_batch_verdict
   - switches.turn_off

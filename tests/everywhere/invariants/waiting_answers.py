@@ -69,7 +69,7 @@ def _end_objections(town) -> None:
 
 def _preview_again(town) -> None:
     _end_objections(town)
-    overrides.reject_override(override=town.override, by=OPERATOR)
+    overrides.reject_override(override=town.override, because=WHY, by=OPERATOR)
     publish_second_preview(assessment=town.assessment, by=OPERATOR)
 
 
@@ -143,7 +143,9 @@ ANSWERS = [
     ),
     vary("decisions: corrections", lambda town, by: accept_correction(correction=town.requested, by=by)),
     vary("decisions: waivers", lambda town, by: refuse_waivers(duty_ids=[town.essential.pk], because=WHY, by=by)),
-    vary("decisions: overrides", lambda town, by: overrides.reject_override(override=town.override, by=by)),
+    vary(
+        "decisions: overrides", lambda town, by: overrides.reject_override(override=town.override, because=WHY, by=by)
+    ),
     vary(
         "decisions: objections",
         lambda town, by: answer_and_excuse(objection=town.objection, upheld=False, answer=WHY, duty_ids=(), by=by),

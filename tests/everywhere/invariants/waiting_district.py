@@ -11,7 +11,7 @@ from taizhang.domain.anomalies.actions import explain_anomaly
 from taizhang.domain.anomalies.models import Anomaly, AnomalyKind
 from taizhang.domain.assessments.actions.assessments import close_period
 from taizhang.domain.assessments.actions.objections import ObjectionEntry, raise_objection
-from taizhang.domain.assessments.actions.overrides import OverrideEntry, propose_override
+from taizhang.domain.assessments.actions.overrides import OverrideEntry, propose_override, reject_override
 from taizhang.domain.assessments.actions.review_meetings import add_seats, issue_panel_codes
 from taizhang.domain.assessments.models import Deviation
 from taizhang.domain.cases.actions.support import offer_help
@@ -218,6 +218,9 @@ def _add_scores(town) -> None:
     )
     entry = OverrideEntry(Deviation.CORRECTION, "漏算", town.second)
     town.override = propose_override(assessment=assessment, entry=entry, by=_by(town.district_officer))
+    entry = OverrideEntry(Deviation.CORRECTION, "漏算", town.first)
+    returned = propose_override(assessment=assessment, entry=entry, by=_by(town.district_officer))
+    reject_override(override=returned, because="没有依据", by=_by(town.colleague))
     schemes.published("member-by-class")
     scores = show_scores(organization=town.first, period=Period.of_year(2018), by=_by(town.secretary)).scores
     town.score = scores.get(person=town.member.person)

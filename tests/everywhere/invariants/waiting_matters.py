@@ -11,6 +11,7 @@ from taizhang.domain.anomalies.models import Says
 from taizhang.domain.assessments.actions import objections, overrides, review_meetings
 from taizhang.domain.assessments.actions.assessments import close_period
 from taizhang.domain.assessments.actions.review_reports import submit_self_report
+from taizhang.domain.assessments.models import Deviation
 from taizhang.domain.assignments.actions.answers import answer_assignment
 from taizhang.domain.assignments.actions.assignments import withdraw_assignment
 from taizhang.domain.cases.actions.cases import answer_case, close_case
@@ -96,6 +97,7 @@ DUTIES = "duties"  # the lines that the list adds to those of its sources
 APART_FROM_MEMBERS = {
     *(*WARNINGS, Kind.CIRCULAR, Kind.RECOVERY_REQUESTED, Kind.ADMINISTRATOR_LEFT, Kind.LETTER_ISSUED),
     *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, Kind.IMPORT_TO_REVIEW, Kind.ENTRY_DAYS, Kind.CORRECTION_RETURNED),
+    Kind.DEVIATION_RETURNED,
     *("year end", "drafts", "help", "findings", "visits", "tours", "reports"),
     *("decisions", "assigned", "readings", "assignments", "committees", "matches"),
     *(f"decisions: {code}" for code in ("objections", "verdict-objections", "finding-objections", "overrides")),
@@ -131,6 +133,11 @@ class Matter:
 def _judge_batches(_town, by):
     for batch in list_waiting_batches(by.on):
         judge_batch(batch=batch, entry=BatchVerdict(BatchAnswer.LATE, WHY), by=by)
+
+
+def _propose_again(town, by) -> None:
+    entry = overrides.OverrideEntry(Deviation.CORRECTION, WHY, town.first)
+    overrides.propose_override(assessment=town.assessment, entry=entry, by=by)
 
 
 def _assign_experts(town, by):
@@ -238,8 +245,9 @@ MATTERS = [
         "decisions: overrides",
         "colleague",
         lambda town, by: overrides.confirm_override(override=town.override, by=by),
-        lambda town, by: overrides.reject_override(override=town.override, by=by),
+        lambda town, by: overrides.reject_override(override=town.override, because=WHY, by=by),
     ),
+    Matter(Kind.DEVIATION_RETURNED, "district_officer", _propose_again),
     Matter(
         Kind.LETTER_ISSUED,
         "secretary",

@@ -47,8 +47,8 @@ def signed_in_with(username: str, password: str) -> Client:
     return browser
 
 
-def answer(browser: Client, how: str = "confirm") -> None:
-    browser.post(f"/recoveries/{Recovery.objects.get().pk}/answer/", {how: "1"})
+def answer(browser: Client, how: str = "confirm", because: str = "") -> None:
+    browser.post(f"/recoveries/{Recovery.objects.get().pk}/answer/", {how: "1", "because": because})
 
 
 def test_a_reset_gives_a_code_that_opens_only_the_choice_of_a_password(cast, press):
@@ -110,8 +110,13 @@ def test_a_code_for_an_administrator_takes_a_second_person_and_leaves_the_second
 
 def test_a_rejected_or_expired_request_gives_no_code(cast, press, signed_in):
     press(cast.audit_admin)
-    answer(signed_in("audit_admin"), "reject")
+    auditor = signed_in("audit_admin")
+    assert 'name="because"' in auditor.get("/recoveries/").text
+    answer(auditor, "reject")
+    assert Recovery.objects.exists()
+    answer(auditor, "reject", "本人未申请")
     assert not Recovery.objects.exists()
+    assert "本人未申请" in signed_in("system_admin").get("/inbox/", follow=True).text
     assert press(cast.audit_admin) is None
     answer(signed_in("security_admin"))
     Recovery.objects.update(requested_at=F("requested_at") - timedelta(days=4))

@@ -123,7 +123,7 @@ REASONS = {
         points:undo points:reversal records:draft_restoration registers:restoring registers:undoing
         registers:row_withdrawal reports:template_withdrawal reports:recall reviewing:taking_back reviews:reversal
         reviews:recall reviews:reopening schemes:restoration scores:batch_undo scores:mark_withdrawal
-        scores:use_withdrawal supervision:reinstatement supervision:undoing supervision:resumption
+        scores:reopening scores:use_withdrawal supervision:reinstatement supervision:undoing supervision:resumption
         second_look_withdrawal
     """,
     "concerns the user's own upload, and changes no record": """

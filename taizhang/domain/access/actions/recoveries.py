@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.domain.access.actions.accounts import (
     CODE_LIFETIME,
     find_likely_holders,
@@ -129,10 +130,11 @@ def confirm_recovery(*, recovery_id: UUID, by: Actor) -> Recovery:
 
 
 @action
-def reject_recovery(*, recovery_id: UUID, by: Actor) -> Recovery:
-    """Reject and delete a recovery request, which may concern the actor's own account."""
+def reject_recovery(*, recovery_id: UUID, because: str, by: Actor) -> Recovery:
+    """Reject a recovery request with a reason, and delete it. It may concern the actor's own account."""
     recovery = _lock_waiting(recovery_id, by)
-    note(Note("accounts.reject-recovery", recovery.account, by, details={"loss": recovery.loss}))
+    details = {"loss": recovery.loss, "because": require_reason(because)}
+    note(Note("accounts.reject-recovery", recovery.account, by, details=details))
     Recovery.objects.filter(pk=recovery.pk).delete()
     return recovery
 

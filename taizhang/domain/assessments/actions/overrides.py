@@ -5,7 +5,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
-from taizhang.core.reasons import OVERRIDE_REASON, require_reason
+from taizhang.core.reasons import GENERAL_REASON, OVERRIDE_REASON, require_reason
 from taizhang.domain.assessments.actions.assessments import (
     apply_later_decisions,
     freeze_next_revision,
@@ -14,7 +14,8 @@ from taizhang.domain.assessments.actions.assessments import (
 from taizhang.domain.assessments.calculation import facts_of_result
 from taizhang.domain.assessments.corrections import calculate_override, hash_effects, list_override_effects
 from taizhang.domain.assessments.models import Assessment, Deviation, Override, Result, Stage
-from taizhang.domain.assessments.notifications import notify_proposed_override
+from taizhang.domain.assessments.notifications import notify_proposed_override, notify_rejected_override
+from taizhang.domain.assessments.rejections import REJECTION_VERB, REOPENING_VERB, find_rejections
 from taizhang.domain.assessments.rules import (
     UNLOCKED,
     find_current_result,
@@ -25,6 +26,8 @@ from taizhang.domain.assessments.rules import (
 )
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.duties.actions.seals import lift_seals
+from taizhang.domain.notices.actions.notifications import withdraw_notices
+from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
@@ -77,7 +80,8 @@ def confirm_override(*, override: Override, seen: str = "", by: Actor) -> Overri
     """Confirm an override that another person proposed, and apply it at once.
 
     Unless it only unlocks the assessment, the recalculated results become a new revision. `seen` is the hash of the
-    changes that the user has reviewed, and the action refuses to make any others.
+    changes that the user has reviewed, and the action refuses to make any others. They are calculated
+    from rows all over the district, so no audit note could name what they rest on.
     """
     override = _lock_override(override)
     _require_waiting(override)
@@ -96,14 +100,35 @@ def confirm_override(*, override: Override, seen: str = "", by: Actor) -> Overri
 
 
 @action
-def reject_override(*, override: Override, by: Actor) -> Override:
-    """Reject a proposed override, or withdraw one's own proposal. Repeating the action changes nothing."""
+def reject_override(*, override: Override, because: str = "", by: Actor) -> Override:
+    """Send a proposed override back and tell its proposer the reason, or withdraw one's own proposal without one."""
     override = _lock_override(override)
-    if override.rejected_at is None:
-        _require_waiting(override)
-        override.rejected_at = by.at
-        override.save(update_fields=["rejected_at"])
-        note(_note("assessments.reject", override, by))
+    _require_waiting(override)
+    if by.person_id != override.proposed_by_id:
+        _require_independent(override, by)
+        because = require_reason(because)
+        notify_rejected_override(override, because, by)
+    override.rejected_at = by.at
+    override.save(update_fields=["rejected_at"])
+    note(_note(REJECTION_VERB, override, by, because=GENERAL_REASON.clean(because)))
+    return override
+
+
+@action
+def reopen_override(*, override: Override, by: Actor) -> Override:
+    """Undo the rejection of an override, so that it waits for a second person again.
+
+    A proposal that its proposer has withdrawn or replaced stays ended.
+    """
+    override = _lock_override(override)
+    _require_second(override, by)
+    if not find_rejections([override]) or not Override.objects.not_replaced().filter(pk=override.pk).exists():
+        raise _build_decided_refusal()
+    require_stage(override.assessment, [Stage.LOCKED] if override.kind == Deviation.UNLOCK else UNLOCKED)
+    override.rejected_at = None
+    override.save(update_fields=["rejected_at"])
+    withdraw_notices(kind=Kind.DEVIATION_RETURNED, about_ids=[override.pk])
+    note(_note(REOPENING_VERB, override, by, because=""))
     return override
 
 
@@ -199,11 +224,15 @@ def _refuse_second(assessment: Assessment, entry: OverrideEntry) -> None:
 
 def _require_waiting(override: Override) -> None:
     if override.confirmed_at is not None or override.rejected_at is not None:
-        raise Refused(
-            N_("This special decision has already been dealt with."),
-            N_("Open the assessment again."),
-            code="assessments.decided",
-        )
+        raise _build_decided_refusal()
+
+
+def _build_decided_refusal() -> Refused:
+    return Refused(
+        N_("This special decision has already been dealt with."),
+        N_("Open the assessment again."),
+        code="assessments.decided",
+    )
 
 
 def _require_second(override: Override, by: Actor) -> None:
@@ -218,6 +247,10 @@ def _require_second(override: Override, by: Actor) -> None:
             code="assessments.same-person",
             name=override.proposed_by_name,
         )
+    _require_independent(override, by)
+
+
+def _require_independent(override: Override, by: Actor) -> None:
     if override.organization_id is not None:
         require_outsider([override.organization_id], by)
 

@@ -4,6 +4,7 @@ from uuid import UUID
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.actions import recoveries
 from taizhang.domain.access.models import Account, Loss, Recovery
 from taizhang.domain.notices.actions.notifications import PROFILE_LINK, notify, notify_password_set, withdraw_notices
@@ -31,9 +32,14 @@ def ask_second_person(*, account: Account, loss: Loss, by: Actor) -> Recovery:
 
 
 @action
-def answer_recovery(*, recovery_id: UUID, confirm: bool, by: Actor) -> Recovery:
-    """Confirm or reject a request for an account recovery, and notify the requester."""
-    recovery = (recoveries.confirm_recovery if confirm else recoveries.reject_recovery)(recovery_id=recovery_id, by=by)
+def answer_recovery(*, recovery_id: UUID, confirm: bool, because: str = "", by: Actor) -> Recovery:
+    """Confirm a request for an account recovery, or reject it for the reason `because`, and notify the requester."""
+    values = {"name": by.name}
+    if confirm:
+        recovery = recoveries.confirm_recovery(recovery_id=recovery_id, by=by)
+    else:
+        recovery = recoveries.reject_recovery(recovery_id=recovery_id, because=because, by=by)
+        values["because"] = GENERAL_REASON.clean(because)
     account = recovery.account
     if not Recovery.objects.current(by.at).filter(account=account, confirmed_by_id=None).exists():
         withdraw_notices(kind=Kind.RECOVERY_REQUESTED, about_ids=[account.pk])
@@ -42,7 +48,7 @@ def answer_recovery(*, recovery_id: UUID, confirm: bool, by: Actor) -> Recovery:
         kind=Kind.RECOVERY_CONFIRMED if confirm else Kind.STEP_RETURNED,
         about=_about(account),
         link=f"/accounts-admin/{account.pk}/",
-        values={"name": by.name},
+        values=values,
         by=by,
     )
     if confirm and recovery.loss == Loss.SECOND_FACTOR:

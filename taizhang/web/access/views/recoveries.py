@@ -31,7 +31,7 @@ def answer(request: PageRequest, key: UUID) -> HttpResponse:
     if not _may_answer(request):
         return forbidden_response(request, Permission.GRANTS_MANAGE)
     confirm = "confirm" in request.POST
-    recovery = answer_recovery(recovery_id=key, confirm=confirm, by=request.by)
+    recovery = answer_recovery(recovery_id=key, confirm=confirm, because=request.POST.get("because", ""), by=request.by)
     if confirm:
         sentence = gettext("Approved. %(name)s has been notified.")
     else:

@@ -104,8 +104,3 @@ def confirm(override: Override, seen: str, by: Actor) -> None:
     used.
     """
     overrides.confirm_override(override=override, seen=seen or override.effects_hash, by=by)
-
-
-def reject(override: Override, by: Actor) -> None:
-    """Reject a proposed override, or withdraw one's own proposal."""
-    overrides.reject_override(override=override, by=by)

@@ -40,6 +40,7 @@ urlpatterns = [
     path("scores/assessments/<uuid:key>/deviation/", overrides.override_create, name="proposing"),
     path("scores/deviations/<uuid:key>/confirmation/", overrides.override_confirmation, name="confirmation"),
     path("scores/deviations/<uuid:key>/rejection/", overrides.override_rejection, name="rejection"),
+    path("scores/deviations/<uuid:key>/reopening/", overrides.override_reopening, name="reopening"),
     path("scores/objections/<uuid:key>/", objections.objection_detail, name="objection"),
     path("scores/objections/<uuid:key>/withdrawal/", objections.objection_withdrawal, name="withdrawal"),
     path("scores/objections/<uuid:key>/answer/", objections.objection_answer, name="answering"),

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Override
+from taizhang.domain.assessments.rejections import REJECTION_VERB, REOPENING_VERB
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.lookups import placed_objections, visible_assessments
 from taizhang.web.past_decisions import (
@@ -20,6 +21,7 @@ from taizhang.web.past_decisions import (
     Matter,
     Outcome,
     PastKind,
+    UndoLink,
     build_plain_kind,
     describe_objection,
     is_about,
@@ -32,7 +34,7 @@ STEPS = {
     "assessments.publish": Outcome(pgettext_lazy("assessment", "Publish")),
     "assessments.lock": Outcome(_("Lock")),
 }
-OVERRIDES = {"assessments.confirm": Outcome(APPROVED), "assessments.reject": Outcome(SENT_BACK)}
+OVERRIDES = {"assessments.confirm": Outcome(APPROVED), REJECTION_VERB: Outcome(SENT_BACK, undone_by=REOPENING_VERB)}
 
 
 def build_kind() -> PastKind:
@@ -54,13 +56,18 @@ def _describe_step(entry: AuditEntry, assessment: Any) -> Matter:
     return Matter(entry.subject_label, reverse("scores:assessment", args=[assessment.pk]))
 
 
-def _find_overrides(request: PageRequest) -> QuerySet[Override]:
-    return Override.objects.filter(assessment__in=visible_assessments(request).values("pk"))
+def _find_overrides(request: PageRequest) -> QuerySet[Any, Any]:
+    """Find the overrides that others proposed, because withdrawing one's own proposal decides nothing."""
+    overrides = Override.objects.filter(assessment__in=visible_assessments(request).values("pk"))
+    returned = Override.objects.not_replaced().in_stage().exclude(rejected_at=None)
+    can_wait_again = Exists(returned.filter(pk=OuterRef("pk")))
+    return overrides.exclude(proposed_by_id=request.account.person_id).annotate(can_wait_again=can_wait_again)
 
 
-def _describe_override(entry: AuditEntry, override: Override) -> Matter:
+def _describe_override(entry: AuditEntry, override: Any) -> Matter:
     name = f"{entry.subject_label} · {labels.DEVIATIONS[override.kind]}"
-    return Matter(name, reverse("scores:assessment", args=[override.assessment_id]), override.organization_id)
+    undoing = UndoLink(reverse("scores:reopening", args=[override.pk])) if override.can_wait_again else None
+    return Matter(name, reverse("scores:assessment", args=[override.assessment_id]), override.organization_id, undoing)
 
 
 def _select(request: PageRequest) -> Q:

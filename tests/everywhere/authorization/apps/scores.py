@@ -109,4 +109,4 @@ rows("scores.close", "scores:second_preview", "scores:publication", "scores:lock
 rows("scores.close", "scores:use_new", keys=result)
 rows("scores.close", "scores:use_withdrawal", keys=use)
 rows("scores.decide", "scores:proposing", keys=assessment)
-rows("scores.decide", "scores:confirmation", "scores:rejection", keys=override)
+rows("scores.decide", "scores:confirmation", "scores:rejection", "scores:reopening", keys=override)

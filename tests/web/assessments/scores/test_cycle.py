@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_marks
+from taizhang.domain.assessments.actions.overrides import reject_override, reopen_override
 from taizhang.domain.assessments.models import Assessment, FrozenFacts, Objection, Override, Stage, Use
 from taizhang.kernel.ids import uuid7
 from tests.support.factories import assessments, policies
@@ -129,8 +130,12 @@ def test_one_person_proposes_against_the_rule_and_cannot_confirm_it(judged):
     office.post(f"/scores/deviations/{made.pk}/confirmation/")
     made.refresh_from_db()
     assert made.confirmed_at is None
+    reject_override(override=made, because="没有依据", by=actor(judged.cast.leader))
+    assert "没有依据" in read(office, "/scores/HJ1/2018-Q1/")
+    assert "没有依据" not in read(judged.browser("secretary"), "/scores/HJ1/2018-Q1/")
+    reopen_override(override=made, by=actor(judged.cast.leader))
     other = assessments.override(judged.preview)
-    assert office.post(f"/scores/deviations/{other.pk}/rejection/").status_code == 303
+    assert office.post(f"/scores/deviations/{other.pk}/rejection/", {"because": "没有依据"}).status_code == 303
     assert list(Override.objects.waiting()) == [made]
     assert office.post(f"/scores/deviations/{made.pk}/rejection/").status_code == 303
     assert not Override.objects.waiting().exists()

@@ -165,7 +165,7 @@ def test_the_proposal_that_is_named_is_the_one_rejected(town, stored):
     proposals = [
         propose(stored.published, each, Deviation.CORRECTION) for each in (town.first, town.second, town.joint)
     ]
-    browser_of(town.district_officer).post(f"/scores/deviations/{proposals[1].pk}/rejection/")
+    browser_of(town.district_officer).post(f"/scores/deviations/{proposals[1].pk}/rejection/", {"because": "没有依据"})
     assert set(stored.published.overrides.waiting()) == {proposals[0], proposals[2]}
 
 
@@ -174,6 +174,7 @@ def test_a_proposal_is_out_of_reach_of_somebody_who_decides_only_for_a_lower_off
     of_street = assessments.assessment(organization=town.street, scheme=stored.published.scheme)
     own, foreign = (propose(each, town.first, Deviation.CORRECTION) for each in (of_street, stored.published))
     office = browser_of(town.street_officer)
-    answers = [office.post(f"/scores/deviations/{proposal.pk}/rejection/") for proposal in (own, foreign)]
+    reason = {"because": "没有依据"}
+    answers = [office.post(f"/scores/deviations/{proposal.pk}/rejection/", reason) for proposal in (own, foreign)]
     assert [answer.status_code for answer in answers] == [303, 404]
     assert list(stored.published.overrides.waiting()) == [foreign]

@@ -24,6 +24,7 @@ from taizhang.domain.assessments.models import (
     SchemeVersion,
     Stage,
 )
+from taizhang.domain.assessments.rejections import find_rejections, list_open_rejections
 from taizhang.domain.assessments.remedies import list_outdated_parts
 from taizhang.domain.assessments.scores import (
     compare_revisions,
@@ -121,6 +122,7 @@ def describe_assessment(choice: ScoreSelection, assessment: Assessment) -> dict[
         **_describe_later_decisions(request, assessment, may_close=may_close, may_decide=may_decide),
         "circular": _link_circular(choice, assessment) if is_own and assessment.published_at else None,
         "overrides": overrides,
+        "returned_overrides": list_open_rejections([line["row"] for line in overrides], request.account.person_id),
         "checks": _list_checks_of(request, assessment, choice.place) if may_close else [],
         "pending": pending,
         "may_close": may_close,
@@ -238,21 +240,24 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
     overrides = Override.objects.filter(Q(organization=None) | Q(organization__in=visible), assessment=assessment)
     placements = Placement.objects.filter(organization=OuterRef("organization")).order_by("-starts_on")
     person_id = request.account.person_id
+    rows = list(overrides.annotate(name=Subquery(placements.values("name")[:1])))
+    rejections = find_rejections(rows)
     return [
         {
             "row": override,
             "kind": labels.DEVIATIONS[override.kind],
-            "state": _name_override_state(override),
+            "state": _name_override_state(override, is_returned=override.pk in rejections),
+            "rejection": rejections.get(override.pk),
             "open": not override.rejected_at and not override.confirmed_at,
             "mine": override.proposed_by_id == person_id,
         }
-        for override in overrides.annotate(name=Subquery(placements.values("name")[:1]))
+        for override in rows
     ]
 
 
-def _name_override_state(override: Override) -> str:
+def _name_override_state(override: Override, *, is_returned: bool) -> str:
     if override.rejected_at:
-        return gettext("rejected or withdrawn")
+        return gettext("returned") if is_returned else gettext("withdrawn")
     if override.confirmed_at:
         return gettext("approved")
     return gettext("waiting for review")

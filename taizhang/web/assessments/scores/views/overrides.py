@@ -11,6 +11,7 @@ from django.utils.translation import gettext
 from taizhang.core.actions import attempt
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.overrides import reject_override, reopen_override
 from taizhang.domain.assessments.models import Assessment, Deviation, Override
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.kernel.errors import N_, Refused
@@ -63,10 +64,22 @@ def override_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(DECIDE, methods=("POST",))
 def override_rejection(request: PageRequest, key: UUID) -> HttpResponse:
-    """Reject a proposed override, and redirect to the assessment."""
+    """Send a proposed override back or withdraw one's own, and redirect to the assessment."""
     override = _find_override(request, key)
-    form_actions.reject(override, request.by)
-    show_message(request, gettext("The proposal has been rejected. The result does not change."))
+    reject_override(override=override, because=request.POST.get("because", ""), by=request.by)
+    if override.proposed_by_id == request.by.person_id:
+        show_message(request, gettext("The proposal has been withdrawn."))
+    else:
+        sentence = gettext("The proposal has been sent back. The result does not change.")
+        show_message(request, sentence, undo=reverse("scores:reopening", args=[key]))
+    return _to_assessment(override.assessment)
+
+
+@page(DECIDE, methods=("POST",))
+def override_reopening(request: PageRequest, key: UUID) -> HttpResponse:
+    """Undo the rejection of a proposed override, and redirect to the assessment."""
+    override = reopen_override(override=_find_override(request, key), by=request.by)
+    show_message(request, gettext("It is waiting for review again."))
     return _to_assessment(override.assessment)
 
 

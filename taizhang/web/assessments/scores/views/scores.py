@@ -18,6 +18,7 @@ from taizhang.core.language import active_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Objection, Override, Stage
+from taizhang.domain.assessments.rejections import list_open_rejections
 from taizhang.domain.assessments.revisions import find_objection_day
 from taizhang.domain.assessments.scores import (
     OrganizationScore,
@@ -189,11 +190,12 @@ def _result_context(request: PageRequest, place: Placement, score: OrganizationS
     today = request.today
     may = policy.may(request.account, Permission.SCORES_OBJECT, place.organization_id, on=today)
     rows = Objection.objects.filter(assessment=assessment, organization=place.organization_id)
-    decided = Override.objects.filter(assessment=assessment, organization=place.organization_id)
+    overrides = list(Override.objects.filter(assessment=assessment, organization=place.organization_id))
     return {
         "assessment": assessment,
         "objections": list(rows),
-        "overrides": list(decided.filter(confirmed_at__isnull=False)),
+        "overrides": [override for override in overrides if override.confirmed_at],
+        "returned_overrides": list_open_rejections(overrides, request.account.person_id),
         "may_object": may and find_objection_day(assessment, place.organization_id, today),
     }
 
