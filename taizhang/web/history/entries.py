@@ -28,6 +28,7 @@ from django_stubs_ext import StrPromise
 
 from taizhang.core.actor import Channel
 from taizhang.core.days import end_of_day
+from taizhang.core.inputs import list_labels
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -40,6 +41,7 @@ from taizhang.kernel.errors import N_
 from taizhang.web.access.verbs import CHANNELS, get_verb_label
 from taizhang.web.duties.labels import short_names
 from taizhang.web.history.sealed import redact_audit_entries
+from taizhang.web.history.subject_kinds import INPUT_CLASSES
 from taizhang.web.orgs.people.labels import ENDING_LABELS, GROUND_LABELS, REGISTRATION_LABELS
 from taizhang.web.records.changes import (
     PEOPLE_FIELDS,
@@ -51,6 +53,7 @@ from taizhang.web.records.changes import (
     withhold_people,
 )
 from taizhang.web.records.leave_reasons import find_withheld_people
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.formats import NOTHING, format_day, format_period, format_periods_in
 from taizhang.web.ui.lists.paging import page_links, slice_rows
 from taizhang.web.ui.pages import PageRequest
@@ -116,12 +119,12 @@ _IDENTIFIED = re.compile(r"^\w+ [0-9a-f]{8}-[0-9a-f]{4}-")
 REMOVALS = ("orgs.close", "orgs.merge", "people.leave", "posts.release", "groups.dissolve", "offices.close")
 MOST = 500  # The most entries used to reconstruct a record's past values.
 # Verbs whose details hold [old, new] pairs. Other verbs use the keys "before" and "after".
-PAIRED_VERBS = ("orgs.describe",)
+PAIRED_VERBS = ("orgs.describe", "forms.correct")
 # Verbs whose details have other names for old and new: the changed item, and the keys of its two values.
 NAMED_CHANGES: Mapping[str, tuple[str, str, str]] = {"orgs.rename": ("name", "old", "name")}
 # Labels for the fields of models other than organisations, people and records.
 MORE_LABELS: Mapping[str, str] = {
-    "day": "Day",
+    "due_on": N_("Deadline"),
     "meeting_number": "Number in the series",
     PRECISION: N_("Precision of the first days"),
 }
@@ -369,16 +372,28 @@ class ChangeFormatter:
         formatters = detail_formatters()
         if name in formatters and isinstance(value, str):
             return str(formatters[name](value))
-        return str(_as_day(value))
+        return gettext(", ").join(map(str, value)) if isinstance(value, list) else str(_as_day(value))
 
 
 def item_label(name: str, subject_kind: str) -> str:
-    """Return the display label of the field `name` of an audited record of the kind `subject_kind`."""
+    """Return the display label of the field `name` of an audited record of the kind `subject_kind`.
+
+    A field without a known label is shown as it was noted, which is right for the questions of a form.
+    """
+    return find_item_label(name, subject_kind) or name
+
+
+def find_item_label(name: str, subject_kind: str) -> str:
+    """Return the translated label of the field `name` of a record of the kind `subject_kind`, or "" if it has none."""
+    load_extensions()
+    if subject_kind in INPUT_CLASSES and (label := list_labels(INPUT_CLASSES[subject_kind]).get(name)):
+        return gettext(label)
     if subject_kind == "person" and name in FIELD_LABELS:
         return gettext(label_detail(name))
     if name in RECORD_FIELD_LABELS:
         return str(RECORD_FIELD_LABELS[name])
-    return gettext(FIELD_LABELS.get(name) or MORE_LABELS.get(name) or name)
+    label = FIELD_LABELS.get(name) or MORE_LABELS.get(name)
+    return gettext(label) if label else ""
 
 
 def _as_day(value: Any) -> Any:

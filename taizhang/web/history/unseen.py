@@ -3,17 +3,19 @@
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
+from html import unescape
 from typing import Any, cast
 from uuid import UUID
 
-from django.http import HttpRequest, HttpResponseBase
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils import timezone
 from django.utils.text import Truncator
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.language import join_sentences
+from taizhang.core.models import AuditEntry
 from taizhang.core.unseen import HARMLESS_VERBS, Unseen, describe_unseen_with, find_unseen
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
@@ -21,10 +23,11 @@ from taizhang.kernel.text.differences import list_edits
 from taizhang.web.history.entries import Change, HistoryEvent, build_history_page
 from taizhang.web.history.registers import EntryFormatter
 from taizhang.web.history.sealed import ENTRY
-from taizhang.web.history.subjects import filter_by_subject, find_subject
+from taizhang.web.history.subjects import Subject, filter_by_subject, find_subject
 from taizhang.web.registers.lookups import log_sealed_views
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import NOTHING, format_moment
+from taizhang.web.ui.http import UNPROCESSABLE, is_htmx, list_typed_texts, redirect_back, return_refusal, wants_json
 from taizhang.web.ui.pages import PageRequest
 
 MOST_SUBJECTS = 3
@@ -37,15 +40,41 @@ View = Callable[[HttpRequest], HttpResponseBase]
 
 
 def describe_unseen_changes(get_response: View) -> View:
-    """Middleware that puts the unseen changes into the refusal of a page's action."""
+    """Middleware that puts the unseen changes into the refusal of a page's action.
+
+    After such changes, a page that is shown again may no longer have the form. The refusal and the typed texts then
+    become a message on the form's page.
+    """
 
     def respond(request: HttpRequest) -> HttpResponseBase:
         if request.path.startswith("/api/"):
             return get_response(request)
-        with describe_unseen_with(partial(_describe, cast(PageRequest, request))):
-            return get_response(request)
+        refusals: list[Refused] = []
+
+        def describe(refusal: Refused) -> Refused:
+            described = _describe(cast(PageRequest, request), refusal)
+            if described is not refusal or isinstance(refusal, Unseen):
+                refusals.append(described)
+            return described
+
+        with describe_unseen_with(describe):
+            response = get_response(request)
+        if not refusals or not _has_lost_text(request, response):
+            return response
+        return_refusal(request, refusals[0].sentence(gettext))
+        return redirect_back(request)
 
     return respond
+
+
+def _has_lost_text(request: HttpRequest, response: HttpResponseBase) -> bool:
+    """Check whether `response` shows a refused form's page again, but without the longest text that was typed."""
+    is_page = isinstance(response, HttpResponse) and not is_htmx(request) and not wants_json(request)
+    if not is_page or response.status_code != UNPROCESSABLE:
+        return False
+    words = max(list_typed_texts(request.POST), key=len, default="").split()
+    page = unescape(cast(HttpResponse, response).text)
+    return not all(word in page for word in words)
 
 
 def _describe(request: PageRequest, refusal: Refused) -> Refused:
@@ -84,19 +113,34 @@ def _describe(request: PageRequest, refusal: Refused) -> Refused:
 
 
 def _list_events(request: PageRequest, key: UUID, by: Actor) -> Iterator[HistoryEvent]:
-    """Yield the unseen events in the history of a row, or none if the user may not read that history."""
+    """Yield the unseen events about a row, or none if the user may not read the history that has them.
+
+    A row without a history of its own, such as a session of a course, is told from that under which it was noted.
+    """
+    later = AuditEntry.objects.involving(key).filter(number__gt=by.seen).exclude(actor_id=by.person_id)
+    changes = later.exclude(verb__in=HARMLESS_VERBS)
     with suppress(Refused):
-        subject = find_subject(request, key)
+        subject = _find_history(request, key, changes)
         rows = filter_by_subject(request, subject)
         formatter = None
         if subject.kind == ENTRY and subject.detailed:
             entry = Entry.objects.select_related("register").get(pk=subject.key)
             formatter = EntryFormatter(request, entry, rows, detailed=True)
             log_sealed_views(request, [entry])
-        later = rows.filter(number__gt=by.seen).exclude(actor_id=by.person_id)
-        changes = later.exclude(verb__in=HARMLESS_VERBS)
-        for event in build_history_page(request, changes, detailed=subject.detailed, formatter=formatter).events:
+        readable = rows.filter(number__in=changes.values("number"))
+        for event in build_history_page(request, readable, detailed=subject.detailed, formatter=formatter).events:
             yield replace(event, what=_quote_subject(event.what))
+
+
+def _find_history(request: PageRequest, key: UUID, changes: QuerySet[AuditEntry]) -> Subject:
+    """Find the history of the row `key`, or else that of the subject of its last change. Refuse an unreadable one."""
+    try:
+        return find_subject(request, key)
+    except Refused:
+        owner_id = changes.order_by("number").values_list("subject_id", flat=True).last()
+        if owner_id is None:
+            raise
+        return find_subject(request, owner_id)
 
 
 def _quote_subject(what: str) -> str:

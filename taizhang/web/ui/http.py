@@ -41,6 +41,7 @@ TYPED = "typed:"  # The prefix of a message's tag that carries the typed texts o
 CAME_FROM = "came_from"
 WORTH = 20  # A text with fewer characters is quicker to type again than to copy.
 WORTH_IN_CHINESE = 4  # This many Chinese characters can be a whole reason.
+PROSE = ("because", "reason", "words", "answer")  # The names of inputs whose text is offered back however short it is.
 CHINESE = re.compile(r"[\u4e00-\u9fff]")
 # The lookahead keeps names such as "secretary" from counting as secrets.
 SECRET = re.compile(r"password|secret(?!ar)|\bincome$")  # The names of inputs whose values are never sent back.
@@ -96,13 +97,15 @@ def return_refusal(request: HttpRequest, sentence: str) -> None:
 
 def list_typed_texts(data: QueryDict) -> list[str]:
     """List the submitted texts that are long enough to offer back to the user for copying, except secrets."""
-    sent = (value for name, values in data.lists() if not SECRET.search(name) for value in values)
-    texts = dict.fromkeys(strip_hidden_characters(value).strip() for value in sent)
-    return [text for text in texts if _is_worth_copying(text)]
+    sent = ((name, value) for name, values in data.lists() if not SECRET.search(name) for value in values)
+    texts = ((name, strip_hidden_characters(value).strip()) for name, value in sent)
+    return list(dict.fromkeys(text for name, text in texts if _is_worth_copying(name, text)))
 
 
-def _is_worth_copying(text: str) -> bool:
-    """Check whether a submitted text is prose worth offering back, rather than a short number or a code."""
+def _is_worth_copying(name: str, text: str) -> bool:
+    """Check whether the text of the input `name` is prose worth offering back, rather than a short number or a code."""
+    if name in PROSE and CHINESE.search(text):
+        return True
     if len(text) < WORTH:
         return len(CHINESE.findall(text)) >= WORTH_IN_CHINESE
     # A long ASCII text without spaces is an ID or a token.
