@@ -66,6 +66,12 @@ def find_unseen(keys: Collection[UUID], by: Actor) -> set[UUID]:
         return {key for (key,) in cursor.execute(_CHANGES, _list_parameters(keys, by)).fetchall()}
 
 
+def require_seen(keys: Collection[UUID], by: Actor) -> None:
+    """Refuse if somebody else has changed one of the rows `keys`, for an action that finds nothing left to do."""
+    if find_unseen(keys, by):
+        raise Unseen(keys, by)
+
+
 @contextmanager
 def describe_unseen_with(describe: Describe) -> Iterator[None]:
     """Let `describe` replace each refusal of the block by one that tells its reader what others have changed."""

@@ -11,7 +11,7 @@ defined in `copies.py`, and the checks of a form's design are in `rules.py`. A `
 the user is warned.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from uuid import UUID
@@ -114,8 +114,10 @@ def save_answer_draft(*, answer: Answer, typed: Mapping[str, str], by: Actor) ->
 
 
 @action
-def reopen_answers(*, sending: Sending, answer: Answer | None = None, because: str, by: Actor) -> date:
-    """Reopen one `answer` for correction, or else extend all missing answers of `sending`.
+def reopen_answers(
+    *, sending: Sending, answer: Answer | None = None, leave_out: Collection[UUID] = (), because: str, by: Actor
+) -> date:
+    """Reopen one `answer` for correction, or else extend the missing answers of `sending` that are not in `leave_out`.
 
     Return the new last day.
     """
@@ -125,11 +127,12 @@ def reopen_answers(*, sending: Sending, answer: Answer | None = None, because: s
     # A form accepts no late answer, so each one came in time.
     until = min(find_correction_deadline(sending.due_on, sending.due_on, by.on), form.expires_on)
     answers = Answer.objects.filter(sending=sending)
-    answers = answers.filter(pk=answer.pk) if answer else answers.missing()
+    answers = answers.filter(pk=answer.pk) if answer else answers.missing().exclude(pk__in=leave_out)
     keys = dict(answers.values_list("pk", "organization_id"))
     answers.update(is_required=True, submitted_at=None, reopened_until=until, reopened_because=because)
     details = {"because": because, "until": until, "organizations": len(keys)}
-    note(Note("forms.reopen", sending, by, form.organization_id, form.title, details, subjects=[form.pk, *keys]))
+    subjects = [form.pk, *keys]
+    note(Note("forms.reopen", sending, by, form.organization_id, form.title, details, subjects, rests_on=list(keys)))
     _notify_audience(sending, until, list(keys.values()), by)
     return until
 

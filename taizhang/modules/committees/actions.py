@@ -131,7 +131,8 @@ def withdraw_resolution(*, resolution: Resolution, because: str, by: Actor) -> N
     list(assignments.select_for_update(no_key=True))
     if drop_decisions(decision_ids=[resolution.pk], because=because, by=by):
         withdraw(assignments, because, by)
-        note(Note("committees.withdraw", resolution.entry, by, details={"words": resolution.text, "because": because}))
+        details = {"words": resolution.text, "because": because}
+        note(Note("committees.withdraw", resolution.entry, by, details=details, rests_on=[resolution.pk]))
 
 
 def _lock(meeting: Entry, by: Actor) -> Any:

@@ -10,14 +10,16 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
+from taizhang.core.unseen import Unseen, find_unseen
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.imports import approve_imported
 from taizhang.domain.records.doubts import STORED_CLAUSES, UNSHOWN, describe_doubts, explain_withheld_score
 from taizhang.domain.records.imports.reviewing import Doubts, group_by_doubts
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.workflow import State
 from taizhang.web.records.summaries import summarize_records
-from taizhang.web.reviews.lists import QueueFilter, find_waiting, leave_out_changed_records
+from taizhang.web.reviews.lists import QueueFilter, find_reviewable_records, find_waiting, leave_out_changed_records
 from taizhang.web.ui.batch_numbers import batch_number
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.http import refusal_sentence, return_refusal, see_other, show_message
@@ -83,9 +85,20 @@ def _build_group(request: PageRequest, doubts: Doubts, keys: list[UUID]) -> Doub
     return DoubtGroup(doubts, len(keys), list(sample.order_by("held_on", "id")))
 
 
+def _find_decided_meanwhile(request: PageRequest, queue: QueueFilter) -> dict[UUID, UUID]:
+    """Map the import's records that others have decided since the page was opened to their submissions."""
+    records = queue.apply(find_reviewable_records(request)).filter(import_id__isnull=False, import_id=queue.imported)
+    submissions = dict(records.exclude(submission__state=State.SUBMITTED).values_list("pk", "submission_id"))
+    return {key: submissions[key] for key in find_unseen(submissions, request.by)}
+
+
 def _approve_group(request: PageRequest, queue: QueueFilter, groups: dict[Doubts, list[UUID]]) -> HttpResponse:
     doubts = tuple(sorted(request.POST.getlist("doubt")))
-    keys = leave_out_changed_records(request, groups.get(doubts, [])[:MOST_AT_ONCE])
+    keys = groups.get(doubts, [])[:MOST_AT_ONCE]
+    gone = _find_decided_meanwhile(request, queue)
+    if gone and not keys:
+        raise Unseen(gone.keys(), request.by)
+    keys = leave_out_changed_records(request, [*keys, *gone.values()])
     answer = DoubtAnswer(request.POST.get("answer", ""))
     try:
         result = approve_imported(submission_ids=keys, answer=answer, by=request.by)

@@ -164,6 +164,7 @@ def reversal(request: PageRequest, number: int) -> HttpResponse:
     if not keys:
         raise record_not_found()
     immediately = in_site_language(N_("Withdrawn by the reviewer immediately after approval."))
+    keys = leave_out_changed_records(request, keys)
     result = undo_approvals(submission_ids=keys, because=request.POST.get("because") or immediately, by=request.by)
     message = ngettext("%(n)s approval has been revoked.", "%(n)s approvals have been revoked.", result.count) % {
         "n": result.count

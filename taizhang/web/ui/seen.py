@@ -3,7 +3,7 @@
 The version is the number of an audit entry. See `taizhang/core/unseen.py`.
 """
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from itertools import islice
 from uuid import UUID
 
@@ -55,13 +55,19 @@ def build_seen_input(request: HttpRequest, account: Account) -> SafeString:
 
 
 def leave_out_unseen(
-    request: PageRequest, keys: Collection[UUID], list_names: Callable[[set[UUID]], Iterable[str]]
+    request: PageRequest,
+    keys: Collection[UUID],
+    list_names: Callable[[set[UUID]], Iterable[str]],
+    map_bases: Callable[[Collection[UUID]], Mapping[UUID, Collection[UUID]]] | None = None,
 ) -> list[UUID]:
     """Return the rows of a batch without those that others have changed, and name these in a warning.
 
-    If all have changed, none is left out, so that the action is refused and tells what has changed.
+    If all have changed, none is left out, so that the action is refused and tells what has changed. `map_bases`
+    gives, for each row, all rows on which the action's note about it rests.
     """
-    changed = find_unseen(keys, request.by)
+    bases = map_bases(keys) if map_bases and request.by.seen is not None else {key: [key] for key in keys}
+    unseen = find_unseen([basis for rows in bases.values() for basis in rows], request.by)
+    changed = {key for key in keys if not unseen.isdisjoint(bases[key])}
     if not changed or changed == set(keys):
         return list(keys)
     names = [*islice(list_names(changed), MOST_NAMED), *(["…"] if len(changed) > MOST_NAMED else [])]

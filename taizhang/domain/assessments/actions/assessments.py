@@ -1,6 +1,7 @@
 """Actions that close a period, publish its second preview and its results, and lock them."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date
 from hashlib import sha256
 
@@ -14,6 +15,7 @@ from taizhang.domain.assessments.calculation import (
     freeze_results,
     stored_results,
 )
+from taizhang.domain.assessments.corrections import AssessmentEffect, hash_effects
 from taizhang.domain.assessments.facts.measures import VISIT_MARK
 from taizhang.domain.assessments.false_records import require_veto_decisions
 from taizhang.domain.assessments.models import Assessment, Objection, Override, SchemeVersion, Stage
@@ -23,7 +25,7 @@ from taizhang.domain.assessments.rules import lock_assessment, name_assessment, 
 from taizhang.domain.assessments.schemefile.file import SchemeFile
 from taizhang.domain.assessments.schemefile.leaves import MEMBERS
 from taizhang.domain.assessments.schemes import find_main_version, find_overlays, load_scheme_file
-from taizhang.domain.assessments.scores import compare_revisions
+from taizhang.domain.assessments.scores import compare_revisions, list_coming_changes
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Organization
@@ -188,21 +190,25 @@ def publish_second_preview(*, assessment: Assessment, by: Actor) -> Assessment:
     assessment.save(update_fields=["stage"])
     apply_later_decisions(assessment, by)
     details = {"upheld": len(upheld), "changed": len(compare_revisions(assessment)), "revision": assessment.revision}
-    note(_note("assessments.second-preview", assessment, by, **details))
+    bases = [assessment.pk, *assessment.objections.values_list("pk", flat=True)]
+    note(replace(_note("assessments.second-preview", assessment, by, **details), rests_on=bases))
     return assessment
 
 
 @action
-def publish_results(*, assessment: Assessment, by: Actor) -> Assessment:
+def publish_results(*, assessment: Assessment, seen: str = "", by: Actor) -> Assessment:
     """Publish an assessment's final results after its second preview, and notify each organisation.
 
-    The results are first recalculated with any decisions that were made since that preview.
+    The results are first recalculated with any decisions that were made since that preview. `seen` is the hash of
+    the changes that the user has reviewed (`hash_effects`).
     """
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.SECOND])
     _refuse_proposed(assessment)
     _refuse_unanswered(assessment)
     dependents = lock_dependents(assessment)
+    lock_audit_trail()  # No decision is made between the comparison and the calculation.
+    _refuse_other_effects(assessment, seen, by.on)
     apply_later_decisions(assessment, by)
     scheme = load_scheme_file(assessment.scheme).scheme
     require_veto_decisions(assessment.organization_id, Period.parse(assessment.period), scheme)
@@ -218,15 +224,16 @@ def publish_results(*, assessment: Assessment, by: Actor) -> Assessment:
 
 
 @action
-def lock_results(*, assessment: Assessment, by: Actor) -> Assessment:
+def lock_results(*, assessment: Assessment, seen: str = "", by: Actor) -> Assessment:
     """Lock an assessment's published results, and the records on which they are based.
 
-    From then on, a change needs two people.
+    From then on, a change needs two people. `seen` is the hash of the changes that the user has agreed to leave out.
     """
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.PUBLISHED])
     _refuse_proposed(assessment)
     _refuse_unanswered(assessment)
+    _refuse_other_effects(assessment, seen, by.on)
     assessment.stage = Stage.LOCKED
     assessment.locked_at = by.at
     assessment.locked_by_name = by.name
@@ -358,6 +365,16 @@ def _find_reading_categories(assessment: Assessment, *beginnings: str) -> str:
 def _digest(assessment: Assessment) -> str:
     """Return the SHA-256 hash of the assessment's stored results, which is recorded in the audit trail."""
     return sha256(stored_results(assessment)).hexdigest()
+
+
+def _refuse_other_effects(assessment: Assessment, seen: str, on: date) -> None:
+    """Refuse if later decisions change an assessment's results otherwise than in the list with the hash `seen`."""
+    if seen and seen != hash_effects([AssessmentEffect(assessment, list_coming_changes(assessment.pk, on))]):
+        raise Refused(
+            N_("Reviews or decisions have changed the results since you opened the page, so nothing was saved."),
+            N_("Check the list of changes again, then confirm it."),
+            code="assessments.effects-changed",
+        )
 
 
 def _note(verb: str, assessment: Assessment, by: Actor, **details: object) -> Note:

@@ -1,8 +1,8 @@
 """Actions that edit the district's programme, and assign targets and key items to its projects."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from uuid import UUID
+from uuid import NAMESPACE_URL, UUID, uuid5
 
 from django.db.models import Max
 
@@ -40,7 +40,7 @@ def save_programme_part(*, section: str, part: ProgrammeEntry, position: int, by
         return
     parts = [other for other in programme.get_parts(section) if other.code != part.code]
     parts.insert(position - 1, replace(part, code=part.code or f"own-{_find_next_number()}"))
-    _save(programme.with_parts(section, parts), by)
+    _save(programme.with_parts(section, parts), by, _identify_part(section, part))
 
 
 @action
@@ -48,7 +48,8 @@ def remove_programme_part(*, section: str, code: str, by: Actor) -> ProgrammeEnt
     """Remove a mechanism or project from the programme, and return it. Its targets and key items remain."""
     programme = _lock_programme(by)
     part = require_part(programme, section, code)
-    _save(programme.with_parts(section, [other for other in programme.get_parts(section) if other != part]), by)
+    others = [other for other in programme.get_parts(section) if other != part]
+    _save(programme.with_parts(section, others), by, _identify_part(section, part))
     return part
 
 
@@ -105,7 +106,12 @@ def _find_next_number() -> int:
     return last + 1
 
 
-def _save(programme: Programme, by: Actor) -> None:
+def _identify_part(section: str, part: ProgrammeEntry) -> list[UUID]:
+    """Return the ID under which the changes of a part are noted, since it has no row. A new part has none."""
+    return [uuid5(NAMESPACE_URL, f"programme/{section}/{part.code}")] if part.code else []
+
+
+def _save(programme: Programme, by: Actor, part_ids: Sequence[UUID] = ()) -> None:
     """Store `programme` as a new revision that applies from today, unless nothing has changed.
 
     Duties and earlier days are not affected.
@@ -121,7 +127,8 @@ def _save(programme: Programme, by: Actor) -> None:
         content=content,
         based_on=hash_sections(rules),
     )
-    note(Note("programme.save", revision, by, label=programme.theme.name.zh if programme.theme else rules.title.zh))
+    label = programme.theme.name.zh if programme.theme else rules.title.zh
+    note(Note("programme.save", revision, by, label=label, subjects=part_ids, rests_on=part_ids))
 
 
 def _require_distinct_names(programme: Programme) -> None:

@@ -3,13 +3,13 @@
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
-from taizhang.core.actions import action, note
+from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import WAIVER_REASON, require_reason
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.judgements import end_judgements
-from taizhang.domain.duties.actions.waivers import grant_waivers, lock_duties, waiver_note
+from taizhang.domain.duties.actions.waivers import grant_waivers, lock_duties, note_decisions, waiver_note
 from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.duties.notifications import notify_waivers_refused
@@ -48,8 +48,7 @@ def refuse_waivers(*, duty_ids: Collection[UUID], because: str, by: Actor) -> in
     requests = _lock_requests(duty_ids, by)
     end_judgements(judgements=find_requests().filter(duty__in=duty_ids), because=because, by=by)
     notify_waivers_refused(requests, because, by)
-    for request in requests:
-        note(waiver_note(REFUSAL_VERB, request.duty, because, by))
+    note_decisions({request.duty_id: waiver_note(REFUSAL_VERB, request.duty, because, by) for request in requests}, by)
     return len(requests)
 
 

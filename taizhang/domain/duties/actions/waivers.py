@@ -12,7 +12,7 @@ office, and the undoing of a higher office's decision.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from uuid import UUID
 
@@ -68,7 +68,7 @@ def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver | None:
     # A repeated request by the same user with the same reason returns the earlier outcome.
     sent = {"because": because, "by_person_id": by.person_id}
     if Fulfilment.objects.filter(duty=duty).exists():
-        raise already_met_error()
+        raise already_met_error(duty)
     if waiver := Waiver.objects.filter(duty=duty).first():
         return require_same(waiver, sent, refusal=already_waived_error(waiver))
     if find_requests().filter(duty=duty, **sent).exists():
@@ -162,13 +162,10 @@ def books_closed_error(duty: Duty) -> Refused:
     )
 
 
-def already_met_error() -> Refused:
-    """Return the refusal to waive a duty that is already met."""
-    return Refused(
-        N_("A completed duty cannot be waived."),
-        N_("If it was marked as completed by mistake, undo the approval first."),
-        code="duties.met",
-    )
+def already_met_error(duty: Duty) -> Refused:
+    """Return the refusal to waive a duty that is already met. Only a requirement's duty is met by an approval."""
+    remedy = N_("If it was marked as completed by mistake, undo the approval first.") if duty.standard_id else ""
+    return Refused(N_("A completed duty cannot be waived."), remedy, code="duties.met")
 
 
 def already_waived_error(waiver: Waiver) -> Refused:
@@ -190,6 +187,22 @@ def waiver_note(verb: str, duty: Duty, because: str, by: Actor, **more: str) -> 
         by=by,
         details={"institution": duty.institution, "occurrence": duty.occurrence, "because": because, **more},
     )
+
+
+def map_decision_bases(duty_ids: Collection[UUID]) -> dict[UUID, list[UUID]]:
+    """Map each duty to the rows on which a decision about it rests: itself, and the records submitted for it."""
+    bases = {key: [key] for key in duty_ids}
+    claimed = Duty.objects.filter(pk__in=duty_ids, claims__isnull=False)
+    for key, record_id in claimed.values_list("pk", "claims__activity"):
+        bases[key].append(record_id)
+    return bases
+
+
+def note_decisions(notes: Mapping[UUID, Note], by: Actor) -> None:
+    """Leave the `notes` of decisions about duties, keyed by duty ID, so that each rests on its duty's records too."""
+    bases = map_decision_bases(notes.keys()) if by.seen is not None else {}
+    for key, decision in notes.items():
+        note(replace(decision, rests_on=bases.get(key)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -276,8 +289,7 @@ def grant_waivers(duties: Sequence[Duty], because: str, by: Actor, remark: str =
     if Explanation.objects.filter(duty__in=duties).answer(because, by):
         withdraw_explained_notices(duties)
     notify_waived(duties, because, by)
-    for duty in duties:
-        note(waiver_note("duties.waive", duty, because, by))
+    note_decisions({duty.pk: waiver_note("duties.waive", duty, because, by) for duty in duties}, by)
 
 
 def _request_waivers(duties: Sequence[Duty], because: str, by: Actor) -> None:
@@ -291,8 +303,7 @@ def _request_waivers(duties: Sequence[Duty], because: str, by: Actor) -> None:
     report_waiting(*keys)
     judge_duties(duty_ids=keys, kind=JudgementKind.WAIVER_PENDING, source_id=source_id, because=because, by=by)
     Explanation.objects.filter(duty__in=duties).answer(in_site_language(N_("A waiver has been requested.")), by)
-    for duty in duties:
-        note(waiver_note("duties.request-waiver", duty, because, by))
+    note_decisions({duty.pk: waiver_note("duties.request-waiver", duty, because, by) for duty in duties}, by)
 
 
 @action
@@ -330,7 +341,7 @@ def lock_duties(keys: Iterable[UUID]) -> list[Duty]:
 def _find_waiver_refusal(duty: Duty, on: date) -> Refused | None:
     """Return the refusal for waiving a duty that is met, already waived or closed, or else None."""
     if getattr(duty, "fulfilment", None) is not None:
-        return already_met_error()
+        return already_met_error(duty)
     waiver = getattr(duty, "waiver", None)
     if waiver is not None:
         return already_waived_error(waiver)
@@ -452,9 +463,7 @@ def _already_explained_error(unanswered: dict[UUID, Explanation]) -> Refused:
 
 
 def _note(verb: str, duties: Sequence[Duty], words: str, by: Actor, **more: bool) -> None:
-    for duty in duties:
-        details = {"words": words, **more}
-        note(Note(verb=verb, subject=duty, by=by, details=details))
+    note_decisions({duty.pk: Note(verb, duty, by, details={"words": words, **more}) for duty in duties}, by)
 
 
 def let_lapse(duty: Duty, because: str, by: Actor) -> None:

@@ -180,4 +180,7 @@ def _lock_stop(stop: TourStop) -> TourStop:
 
 def _build_note(verb: str, tour: ObservationTour, by: Actor, stop: TourStop | None = None, **details: object) -> Note:
     name = find_nearest_place((stop or tour).organization_id, tour.held_on).short_name
-    return Note(verb, tour, by, label=name, details=details)
+    if stop is None:
+        return Note(verb, tour, by, label=name, details=details)
+    # Colleagues may record other stops meanwhile.
+    return Note(verb, tour, by, label=name, details=details, subjects=[stop.pk], rests_on=[stop.pk])

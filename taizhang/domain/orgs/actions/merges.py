@@ -50,7 +50,9 @@ def merge_people(
         "because": stored.because,
         "accepted": sorted(accepted),
     }
-    note(Note(MERGE, merge.survivor, by, _find_branch(survivor), details=details, subjects=[duplicate.pk, stored.pk]))
+    subjects = [duplicate.pk, stored.pk]
+    bases = [survivor.pk, duplicate.pk]
+    note(Note(MERGE, merge.survivor, by, _find_branch(survivor), details=details, subjects=subjects, rests_on=bases))
     return stored
 
 

@@ -63,7 +63,8 @@ def request_correction(*, entry: RecordEntry, because: str = "", id: UUID | None
     correction: Correction = activity.corrections.create(
         id=id or uuid7(), entry=dump(entry), stated_at=stated_at, **values, **signature
     )
-    note(Note("records.request-correction", activity, by, details={"because": because}))
+    replaced = [earlier.pk] if earlier else []
+    note(Note("records.request-correction", activity, by, details={"because": because}, subjects=replaced))
     return correction
 
 
@@ -98,7 +99,7 @@ def accept_correction(*, correction: Correction, answer: DoubtAnswer | None = No
     activity.corrections.end(CorrectionState.ACCEPTED, by)
     correction.refresh_from_db()
     notify_correction(correction, Kind.CORRECTION_ACCEPTED, by)
-    note(Note("records.accept-correction", correction.activity, by, details={"because": text}))
+    note(_build_decision_note("records.accept-correction", correction, text, by))
     return correction
 
 
@@ -109,7 +110,7 @@ def return_correction(*, correction: Correction, because: str, by: Actor) -> Cor
     correction.state = CorrectionState.RETURNED
     _decide(correction, require_reason(because, CORRECTION_ANSWER), by)
     notify_correction(correction, Kind.CORRECTION_RETURNED, by)
-    note(Note("records.return-correction", correction.activity, by, details={"because": correction.answer}))
+    note(_build_decision_note("records.return-correction", correction, correction.answer, by))
     return correction
 
 
@@ -124,7 +125,7 @@ def withdraw_correction(*, correction: Correction, by: Actor) -> Correction:
         raise _build_decided_refusal()
     activity.corrections.end(CorrectionState.WITHDRAWN, by)
     withdraw_notices(kind=Kind.CORRECTION_RETURNED, about_ids=[activity.pk])
-    note(Note("records.withdraw-correction", activity, by))
+    note(Note("records.withdraw-correction", activity, by, subjects=[correction.pk]))
     correction.refresh_from_db()
     return correction
 
@@ -146,6 +147,10 @@ def _lock_record(key: UUID) -> Activity:
     activity: Activity = Activity.objects.annotate(source_address=build_source_address()).get(pk=key)
     activity.submission = submission
     return activity
+
+
+def _build_decision_note(verb: str, correction: Correction, because: str, by: Actor) -> Note:
+    return Note(verb, correction.activity, by, details={"because": because}, subjects=[correction.pk])
 
 
 def _lock_waiting(correction: Correction, by: Actor, *, is_accepted: bool = True) -> Correction:

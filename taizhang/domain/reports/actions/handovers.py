@@ -5,6 +5,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import GENERAL_REASON
+from taizhang.core.unseen import require_seen
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.circulars import Audience
@@ -64,6 +65,8 @@ def withdraw_handover(*, report: Report, by: Actor) -> Report:
     if name := report.passed_to_name:
         end_handover(report)
         _save(report, "reports.withdraw-handover", name, by)
+    else:
+        require_seen([report.pk], by)
     return report
 
 

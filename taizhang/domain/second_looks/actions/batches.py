@@ -384,6 +384,7 @@ def _judge_quarter(batch: QuarterBatch, entry: BatchVerdict, reason: str, by: Ac
             N_("Tick at least one duty, or leave the quarter as it is."),
             code="second-looks.nothing-chosen",
         )
+    bases = _list_quarter_bases(batch, by)
     office_id = find_current_offices([batch.organization_id], by.on).get(batch.organization_id)
     look = _build_look(
         batch.organization_id, batch.quarter, office_id or batch.organization_id, entry.answer, reason, by
@@ -399,8 +400,16 @@ def _judge_quarter(batch: QuarterBatch, entry: BatchVerdict, reason: str, by: Ac
         exclude_records(records=Activity.objects.filter(pk__in=look.record_ids), because=because, by=by)
     look.save(force_insert=True)
     _excuse(look, duty_ids, by)
-    note(Note("samples.judge-quarter", look.organization, by, details=_describe(look) | {"because": reason}))
+    details = _describe(look) | {"because": reason}
+    note(Note("samples.judge-quarter", look.organization, by, details=details, rests_on=bases))
     return look
+
+
+def _list_quarter_bases(batch: QuarterBatch, by: Actor) -> list[UUID]:
+    """List the rows on which a quarter's verdict rests: its organisation, and its late and corrected records."""
+    late = batches.find_late_duties_of(batch, by.on).values_list("fulfilment__source_id", flat=True)
+    corrected = Correction.objects.filter(pk__in=batch.correction_ids).values_list("activity", flat=True)
+    return [batch.organization_id, *filter(None, late), *corrected]
 
 
 def _name_judged(batch: QuarterBatch) -> str:

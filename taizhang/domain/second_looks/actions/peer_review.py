@@ -105,7 +105,7 @@ def store_reading(*, reading: Reading, entry: ReadingEntry, by: Actor) -> Readin
     reading.remark = clean_text(entry.remark, N_("Remark"), MAX_REMARK_LENGTH, needed=False)
     reading.read_at = by.at
     reading.save(update_fields=["clear", "concrete", "genuine", "remark", "read_at"])
-    note(Note("samples.read", reading, by, label=reading.draw.month))
+    note(Note("samples.read", reading, by, label=reading.draw.month, rests_on=[reading.pk, reading.sample.activity_id]))
     return reading
 
 

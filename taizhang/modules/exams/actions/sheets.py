@@ -89,17 +89,17 @@ def enter_sheets(*, exam: Exam, entries: Sequence[SheetEntry], by: Actor) -> int
         (replaced if entry.person_id in earlier else added).append(sitting)
     insert_many(Sitting, added)
     Sitting.objects.bulk_update(replaced, REPLACED_FIELDS)
-    # Each branch enters the sheets of its own members.
-    note(Note("exams.enter_sheets", exam, by, details={"count": len(entries)}, rests_on=()))
+    sheets = [sitting.pk for sitting in (*added, *replaced)]  # Others enter the sheets of other members meanwhile.
+    note(Note("exams.enter_sheets", exam, by, details={"count": len(entries)}, subjects=sheets, rests_on=sheets))
     return len(entries)
 
 
 @action
 def remove_sheet(*, exam: Exam, person_id: UUID, by: Actor) -> None:
     """Remove a paper sheet that was entered for the wrong member."""
-    if exam.sittings.filter(person=person_id, started_at=None).delete()[0]:
-        # Other branches work on their own sheets meanwhile.
-        note(Note("exams.remove_sheet", exam, by, rests_on=()))
+    sheets = list(exam.sittings.filter(person=person_id, started_at=None).values_list("pk", flat=True))
+    if exam.sittings.filter(pk__in=sheets).delete()[0]:
+        note(Note("exams.remove_sheet", exam, by, rests_on=sheets))
 
 
 @action
@@ -123,7 +123,8 @@ def judge_answers(*, exam: Exam, credits: Mapping[tuple[UUID, int], int], by: Ac
     if credits:
         update_many(Sitting, list(sittings.values()), ["credits"])
         answers = [uuid5(key, str(number)) for key, number in credits]  # Colleagues may mark other answers meanwhile.
-        note(Note("exams.judge", exam, by, details={"count": len(credits)}, subjects=answers, rests_on=answers))
+        bases = [*answers, *sittings]
+        note(Note("exams.judge", exam, by, details={"count": len(credits)}, subjects=answers, rests_on=bases))
     return len(credits)
 
 

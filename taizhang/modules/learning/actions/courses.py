@@ -1,7 +1,7 @@
 """Actions that offer, change and cancel courses, and allocate their places."""
 
 from datetime import date
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from django.db.models import QuerySet
 
@@ -142,8 +142,9 @@ def share_places(*, course: Course, organization: Organization, places: int, by:
     else:
         Share.objects.filter(course=course, organization=organization).delete()
     _reseat(course, by)
-    # Each office shares out its own places.
-    note(Note("courses.share", course, by, details={"organization": organization.code, "places": places}, rests_on=()))
+    details = {"organization": organization.code, "places": places}
+    share = [uuid5(course.pk, str(organization.pk))]  # Colleagues may share out places to others meanwhile.
+    note(Note("courses.share", course, by, details=details, subjects=share, rests_on=share))
 
 
 def lock_course(course: Course) -> Course:

@@ -90,8 +90,8 @@ def answer_invitations(*, course: Course, answers: Mapping[UUID, Answer], by: Ac
             invitation.turn = turn
     update_many(Invitation, answered, ("answer", "turn"))
     details = dict(Counter(str(invitation.answer) for invitation in answered))
-    # Others answer their own invitations meanwhile.
-    note(Note("courses.answer", course, by, details=details, subjects=[row.person_id for row in answered], rests_on=()))
+    subjects = [*(row.person_id for row in answered), *answers]
+    note(Note("courses.answer", course, by, details=details, subjects=subjects, rests_on=list(answers)))
     fill_places(course, Seating.load(course, by.on), by)
     return list(answered)
 
@@ -118,8 +118,7 @@ def withdraw_invitation(*, invitation: Invitation, by: Actor) -> None:
         values=values,
         by=by,
     )
-    # Others answer their own invitations meanwhile.
-    note(Note("courses.withdraw", course, by, subjects=[invitation.person_id], rests_on=()))
+    note(Note("courses.withdraw", course, by, subjects=[invitation.person_id], rests_on=[invitation.pk]))
     fill_places(course, Seating.load(course, by.on), by)
 
 

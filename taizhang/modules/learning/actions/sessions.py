@@ -46,7 +46,8 @@ def add_session(*, course: Course, entry: SessionEntry, by: Actor) -> Session:
     session = course.sessions.create(held_on=entry.held_on, starts_at=entry.starts_at, ends_at=entry.ends_at)
     if entry.held_on >= by.on:
         notify_expected(course, Kind.COURSE_CHANGED, by)
-    note(Note("courses.add-session", course, by, details={"on": entry.held_on}))
+    # Members answer their invitations meanwhile, and a colleague's session at the same time is refused above.
+    note(Note("courses.add-session", course, by, details={"on": entry.held_on}, rests_on=()))
     return session
 
 
@@ -65,7 +66,7 @@ def remove_session(*, session: Session, by: Actor) -> None:
         remove_log_row(row=row, because=in_site_language(N_("The attendance was corrected.")), by=by)
     if session.held_on >= by.on:
         notify_expected(course, Kind.COURSE_CHANGED, by)
-    note(Note("courses.remove-session", course, by, details={"on": session.held_on}))
+    note(Note("courses.remove-session", course, by, details={"on": session.held_on}, rests_on=[session.pk]))
     session.delete()
     _close_if_held(course, by)
 

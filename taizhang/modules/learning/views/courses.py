@@ -45,9 +45,10 @@ from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.registers.homes import find_adoption_url
 from taizhang.web.registers.lists.figures import list_figures
 from taizhang.web.registers.lookups import find_visible_entries, log_sealed_views
-from taizhang.web.ui.editing import edits, merge_form
+from taizhang.web.ui.editing import Edit, edits, merge_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.merging import ValueSet, build_data
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page
 from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
@@ -163,18 +164,24 @@ def sharing(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 @page(OFFER, methods=("GET", "POST"))
+@edits
 def roll(request: PageRequest, key: UUID) -> HttpResponse:
     """Record who attended a course session. Every member with a place counts as present unless marked absent."""
     session = find_session(request, key)
-    form = RollForm(request.POST if request.method == "POST" else None)
+    people = _list_roll(session)
+    stored = build_data({"absent": [person["id"] for person in people if person["absent"]]})
+    sent = request.POST if request.method == "POST" else None
+    edit = Edit(request, [ValueSet("absent", gettext("People absent"))], stored, sent)
+    form = RollForm(None if sent is None else edit.data)
 
     def save() -> None:
         marked = set(session.attendances.values_list("person", flat=True)) - form.cleaned_data["absent"]
         take_roll(session=session, present=marked | form.cleaned_data["present"], by=request.by)
 
-    context = {"title": gettext("Attendance of the session"), "session": session}
+    context = {"title": gettext("Attendance of the session"), "session": session, "edit": edit}
     context["doubt"] = describe_doubt(session.lesson)
-    context["people"] = _list_roll(request, session, form)
+    absent = set(edit.data.getlist("absent"))
+    context["people"] = [person | {"absent": str(person["id"]) in absent} for person in people]
     return submit_form(request, session.course, form, save, context, "learning/roll.html")
 
 
@@ -221,20 +228,16 @@ def _list_pools(request: PageRequest, course: PlacedCourse, seating: Seating) ->
     return [pool for pool in seating.pools if pool in own_pools or (pool.path and may_at(request, VIEW, pool.path))]
 
 
-def _list_roll(request: PageRequest, session: Session, form: RollForm) -> list[dict[str, Any]]:
+def _list_roll(session: Session) -> list[dict[str, Any]]:
     people = list(find_roll(session))
     names = distinct_names(people)
     memberships = Membership.objects.on(session.held_on).filter(person__in=people).placed(session.held_on)
     branches = dict(memberships.values_list("person", "org_name"))
-    if form.is_bound:
-        absent = set(request.POST.getlist("absent"))
-    else:
-        marked = session.attendances.values_list("person", flat=True)
-        present = set(marked if session.log_row_id else branches)
-        absent = {str(key) for key in names.keys() - present}
+    marked = session.attendances.values_list("person", flat=True)
+    present = set(marked if session.log_row_id else branches)
     has_left = gettext("No longer a member here")
     return [
-        {"id": key, "name": names[key], "note": branches.get(key, has_left), "absent": str(key) in absent}
+        {"id": key, "name": names[key], "note": branches.get(key, has_left), "absent": key not in present}
         for key in (person.pk for person in people)
     ]
 

@@ -16,6 +16,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.waivers import (
     WaivableDuties,
     find_waivable,
+    map_decision_bases,
     waive_duties,
     waive_duty,
     withdraw_requests,
@@ -93,7 +94,7 @@ def waiver_withdrawals(request: PageRequest, number: int) -> HttpResponse:
         )
     immediately = in_site_language(N_("Withdrawn immediately by the person who gave the waiver."))
     because = request.POST.get("because") or immediately
-    result = withdraw_waivers(at=at, duty_ids=keys, because=because, by=request.by)
+    result = withdraw_waivers(at=at, duty_ids=leave_out_changed_duties(request, keys), because=because, by=request.by)
     count = len(result.possible)
     message = ngettext("%(n)s waiver has been revoked.", "%(n)s waivers have been revoked.", count) % {"n": count}
     show_message(request, join_sentences(message, *(refusal.sentence(gettext) for _duty, refusal in result.refused)))
@@ -142,7 +143,7 @@ def leave_out_changed_duties(request: PageRequest, duty_ids: list[UUID]) -> list
         changed = within(request, Duty.objects.filter(pk__in=keys)).known().order_by("due_on", "pk")
         return (_label_duty(duty, rules, request) for duty in changed)
 
-    return leave_out_unseen(request, duty_ids, list_names)
+    return leave_out_unseen(request, duty_ids, list_names, map_decision_bases)
 
 
 def _label_duty(duty: Any, rules: Any, request: PageRequest) -> str:

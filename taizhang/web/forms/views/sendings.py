@@ -51,6 +51,7 @@ from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, within
+from taizhang.web.ui.seen import leave_out_unseen
 
 MISSING = Q(is_required=True, submitted_at=None)
 STATES = {
@@ -141,9 +142,22 @@ def reopening(request: PageRequest, key: UUID) -> HttpResponse:
     answer = sending.answers.filter(organization__code=code).first()
     if code and answer is None:
         raise unknown_form()
-    until = reopen_answers(sending=sending, answer=answer, because=request.POST.get("because", ""), by=request.by)
+    changed = () if answer else _find_changed_missing(request, sending)
+    because = request.POST.get("because", "")
+    until = reopen_answers(sending=sending, answer=answer, leave_out=changed, because=because, by=request.by)
     show_message(request, gettext("It is on their to-do list until {day}.").format(day=date_format(until)))
     return see_other(reverse("form_answers", args=[key]))
+
+
+def _find_changed_missing(request: PageRequest, sending: Sending) -> set[UUID]:
+    """Return the missing answers that colleagues have reopened since the page was opened, and name them."""
+    missing = sending.answers.missing()
+    keys = set(missing.values_list("pk", flat=True))
+
+    def list_names(changed: set[UUID]) -> list[str]:
+        return sorted(missing.filter(pk__in=changed).placed(request.today).values_list("org_name", flat=True))
+
+    return keys.difference(leave_out_unseen(request, keys, list_names))
 
 
 @page(ISSUE, methods=("POST",))

@@ -1,6 +1,6 @@
 """Issue, answer and recall letters about findings, and deduct points for them."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from uuid import UUID
 
@@ -88,7 +88,7 @@ def issue_letter(*, finding: Finding, entry: LetterEntry, by: Actor) -> Letter:
     letter.serial = next_serial(Letter.objects.filter(office=letter.office_id, year=letter.year))
     letter.save(force_insert=True)
     notify_organization(finding, Kind.LETTER_ISSUED, by, title=letter.title, due_on=letter.due_on.isoformat())
-    note(_note("letters.issue", letter, by, rung=letter.rung, due_on=letter.due_on))
+    note(_build_office_note("letters.issue", letter, by, rung=letter.rung, due_on=letter.due_on))
     return letter
 
 
@@ -135,7 +135,7 @@ def recall_letter(*, letter: Letter, because: str, by: Actor) -> Letter:
     letter.recalled_because = because
     letter.save(update_fields=["recalled_at", "recalled_by_name", "recalled_because"])
     notify_organization(letter.finding, Kind.LETTER_RECALLED, by, title=letter.title, because=because)
-    note(_note("letters.recall", letter, by, because=because))
+    note(_build_office_note("letters.recall", letter, by, because=because))
     return letter
 
 
@@ -241,6 +241,11 @@ def _lock_letter(letter: Letter) -> Letter:
             name=current.recalled_by_name,
         )
     return current
+
+
+def _build_office_note(verb: str, letter: Letter, by: Actor, **details: object) -> Note:
+    """Build the note of an office's decision about a letter, which depends on the progress of its finding."""
+    return replace(_note(verb, letter, by, **details), rests_on=[letter.pk, letter.finding_id])
 
 
 def _note(verb: str, letter: Letter, by: Actor, **details: object) -> Note:

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -15,7 +16,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.assessments import lock_results, publish_results, publish_second_preview
-from taizhang.domain.assessments.corrections import AssessmentEffect
+from taizhang.domain.assessments.corrections import AssessmentEffect, hash_effects
 from taizhang.domain.assessments.models import (
     Assessment,
     FrozenFacts,
@@ -184,13 +185,15 @@ def assessment_publication(request: PageRequest, key: UUID) -> HttpResponse:
     must_check = assessment.stage == Stage.SECOND and not request.POST.get("unreviewed")
     if must_check and _find_pending_of(request, assessment).duties.unreviewed:
         return render_confirmation(request, assessment, status=422)
-    return _take_step(request, key, publish_results, gettext("The results have been published."))
+    publish = partial(publish_results, seen=request.POST.get("seen", ""))
+    return _take_step(request, key, publish, gettext("The results have been published."))
 
 
 @page(CLOSE, methods=("POST",))
 def assessment_locking(request: PageRequest, key: UUID) -> HttpResponse:
     """Lock an assessment's published results, and redirect to its page."""
-    return _take_step(request, key, lock_results, gettext("The results have been finalised."))
+    lock = partial(lock_results, seen=request.POST.get("seen", ""))
+    return _take_step(request, key, lock, gettext("The results have been finalised."))
 
 
 def _assessment_table() -> Table:
@@ -273,6 +276,7 @@ def render_confirmation(request: PageRequest, assessment: Assessment, status: in
         "effects": describe_effects(request, effects),
         "ineffective": list(describe_ineffective(assessment, request.today)) if publishes else [],
         "full_grades": describe_full_grades(assessment, changes),
+        "seen": hash_effects([AssessmentEffect(assessment, changes)] if publishes else effects),
     }
     return render_page(request, "assessments/scores/confirmation.html", context, status=status)
 
