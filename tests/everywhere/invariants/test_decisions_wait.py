@@ -1,5 +1,9 @@
-"""Every deciding action answers a line of the to-do list, and is then listed once among the past decisions."""
+"""Every deciding action answers a line of the to-do list, and is then listed once among the past decisions.
 
+It is refused if the matter was revised after its page was opened.
+"""
+
+from contextlib import suppress
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -22,6 +26,7 @@ from tests.everywhere.invariants.waiting_answers import ANSWERS
 from tests.everywhere.invariants.waiting_district import TODAY, build_district
 from tests.everywhere.invariants.waiting_lines import LazyCopy, build_request, find_addresses
 from tests.everywhere.invariants.waiting_matters import MATTERS
+from tests.everywhere.invariants.waiting_revisions import REVISIONS
 from tests.support.plugins.action_writes import name_action, running
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import once_built
@@ -71,13 +76,28 @@ def is_refused_if_unseen(town, matter, by) -> bool:
     return False
 
 
+def check_revision(town, matter, by, revise):
+    """Open the matter's page, let somebody revise it, and answer from that page. Yield what is wrong."""
+    with transaction.atomic():
+        seen = actions.last_entry_number()
+        revise(LazyCopy(town))
+        with suppress(Refused):  # A revision that replaces the matter's row is refused by the rule of its state.
+            matter.answer(LazyCopy(town), replace(by, seen=seen))
+            yield f"is decided from a page that was opened before {revise.__name__}"
+        transaction.set_rollback(True)
+
+
 def check_answer(town, matter, called, answered: set[str]):
     """Answer a matter, and yield what is wrong. If a deciding action did that, add its name to `answered`."""
     if matter.prepare:
         matter.prepare(town)
     request = build_request(town, matter.holder)
     was_listed = find_addresses(town, matter, request, OWN_WORK)
+    called.clear()
     is_bound = is_refused_if_unseen(LazyCopy(town), matter, request.by)
+    if called and called[-1] not in answered:
+        for revise in REVISIONS.get(called[-1], ()):
+            yield from check_revision(town, matter, request.by, revise)
     last_number = actions.last_entry_number()
     called.clear()
     matter.answer(town, request.by)
@@ -119,5 +139,12 @@ def test_each_deciding_action_ends_a_line_and_is_then_under_done(waiting_town, c
     remedy = f"Give it a line and a row in waiting_answers.py, or a reason in {EXEMPTIONS.name}."
     faults += [f"{name} answers no line. {remedy}" for name in sorted(deciding - answered - exempt)]
     stale = (exempt & answered) | ((exempt | list_exempt("not under done")) - deciding)
+    revised = REVISIONS.keys() & answered
+    unrevised = list_exempt("without a revision")
+    remedy = f"Revise its matter in waiting_revisions.py, or give a reason in {EXEMPTIONS.name}."
+    faults += [
+        f"{name} is never tried on a revised matter. {remedy}" for name in sorted(deciding - revised - unrevised)
+    ]
+    stale |= (unrevised & revised) | (unrevised - deciding)
     faults += [f"Remove {name} from {EXEMPTIONS.name}." for name in sorted(stale)]
     assert not faults, "\n".join(faults)

@@ -110,8 +110,8 @@ def watched_actions() -> Iterator[None]:
             first = len(call.pending_notes)
             result = function(*args, **values)
             call.keep_own_notes(call.pending_notes[first:], caller)
-            if fault := audit_rules.describe_fault(call) or seen_rules.describe_fault(call):
-                audit_faults.add(fault)
+            checks = (audit_rules.describe_fault, seen_rules.describe_fault, seen_rules.describe_raw_field)
+            audit_faults.update(fault for check in checks if (fault := check(call)))
             return result
 
         with run_as(call):

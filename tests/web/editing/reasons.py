@@ -59,7 +59,7 @@ REASONS = {
         committees:numbering reviews:waiver_decision reviews:exemption_decision reviews:exemption_withdrawal
         access_accounts_waiting access_grants_waiting access_grants_leaving organization_secretary
         surveys:opening surveys:link surveys:closing surveys:cancellation surveys:marking
-        learning:own_answer learning:answer learning:invitation_withdrawal learning:home_lesson_removal learning:roll
+        learning:own_answer learning:answer learning:invitation_withdrawal learning:home_lesson_removal
         learning:home_lesson_restoration learning:course_cancellation learning:session_removal learning:sharing me:leave
         access_slips access_account_closure access_account_reopening access_recovery_answer access_grant_endings
         form_reopening form_totals form_removal form_registration

@@ -14,12 +14,24 @@ from taizhang.domain.assessments.models import ReviewReport
 from taizhang.domain.forms.models import Question
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.ids import uuid7
+from taizhang.modules.learning.actions.invitations import enrol_people
 from taizhang.web.assessments.schemes.content import order_bands
 from tests.everywhere.authorization.matrix import ROWS
 from tests.everywhere.authorization.routes import enter
 from tests.everywhere.authorization.world import World
-from tests.support.factories import burden, duties, elections, inspections, notices, registers, reports, schemes
+from tests.support.factories import (
+    burden,
+    duties,
+    elections,
+    inspections,
+    learning,
+    notices,
+    registers,
+    reports,
+    schemes,
+)
 from tests.support.factories.inspections import observation_tour
+from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.support.scenarios.people import Cast
 from tests.web.api.ended import ending_places
@@ -111,6 +123,15 @@ def group(there: World) -> Scene:
     page = address(there, "organization_group_members")
     people = Membership.objects.filter(organization=there.cast.first).values_list("person_id", flat=True)
     return Scene(there.account("secretary"), page, "people", tuple(map(str, people[:2])), merges=True)
+
+
+@scene("learning:roll")
+def session_roll(there: World) -> Scene:
+    course = learning.course(there.cast.district, MOMENT.date(), places=3)
+    people = [account.person_id for account in (there.cast.secretary, there.cast.recorder, there.cast.member)]
+    enrol_people(course=course, people=people, by=SEED)
+    page = reverse("learning:roll", args=[course.sessions.get().pk])
+    return Scene(there.account(OFFICER), page, "absent", tuple(map(str, people[:2])), merges=True)
 
 
 @scene("programme:assignments")

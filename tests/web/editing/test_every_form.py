@@ -17,7 +17,7 @@ SAVED = (302, 303)
 # These scenes begin with nothing stored, so that they are saved untouched only after something has been entered.
 BLANK_AT_FIRST = """
     committees:changing elections:candidates elections:roll experts:findings form_answer_draft notices:contact
-    organization_group_members records:draft reviewing:writing surveys:count
+    learning:roll organization_group_members records:draft reviewing:writing surveys:count
 """
 # These are also saved after their conflict: one ordinary form, and those that are tables or drafts.
 SAVED_AFTER_CONFLICT = """

@@ -21,6 +21,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
 from tests.domain.assessments.quarter import result
 from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.web.cast import read_form
 
 pytestmark = pytest.mark.slow
 APRIL = Period.parse("2018-M04")
@@ -81,9 +82,14 @@ def test_publishing_stops_at_unreviewed_records_and_takes_them_in_once_approved(
     address = f"/scores/assessments/{assessment.pk}/"
     assert office.post(f"{address}publication/").status_code == 422
 
+    stale_form = read_form(office.get(f"{address}?confirm=1"), f"{address}publication/")
     approve(schemed, activity, 25)
-    assert "汇金" in office.get(f"{address}?confirm=1").text.partition("随之变化")[2]
-    office.post(f"{address}publication/", {"unreviewed": "on"})
+    office.post(f"{address}publication/", stale_form | {"unreviewed": "on"})
+    assessment.refresh_from_db()
+    assert assessment.stage == Stage.SECOND
+    page = office.get(f"{address}?confirm=1")
+    assert "汇金" in page.text.partition("随之变化")[2]
+    office.post(f"{address}publication/", read_form(page, f"{address}publication/") | {"unreviewed": "on"})
     assert read_fact(assessment, schemed.first, "duty:L02") == Measure(1, 1)
     assert read_fact(assessment, schemed.first, "duty:L05") == Measure(0, 1)
     assert assessment.stage == Stage.PUBLISHED
