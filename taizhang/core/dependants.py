@@ -163,7 +163,7 @@ def enforce_dependants(changes: Changes, notes: list[Note], **_signal: Any) -> N
 def refuse_for_dependants(notes: Sequence[Note]) -> None:
     """Raise the refusal that would end an action with `notes`. A dry run calls this, because it never ends."""
     for dependant in DEPENDANTS.values():
-        if isinstance(dependant.policy, Refuse) and (rows := dependant.find_touched({}, notes)):
+        if isinstance(dependant.policy, Refuse) and (rows := dependant.find_touched(Changes(), notes)):
             raise dependant.policy.build_refusal(dependant, rows)
 
 

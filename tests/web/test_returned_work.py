@@ -46,7 +46,7 @@ REPLY = "两户已迁出"
 # The reviewer of these reads no comparison, for the reason given.
 UNCOMPARED = {
     kinds.case_answer: "The case's page shows the whole conversation.",
-    kinds.form: "Nobody reviews an answer.",
+    kinds.form: "The answer's page lists all its corrections below the reason.",
 }
 COMPARED = [*(kind for kind in KINDS.values() if kind not in UNCOMPARED), kinds.received_step]
 # The forms of these have no input for a sentence.
@@ -142,6 +142,9 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
     assert BECAUSE in read_return(open_page(browser_of(course.reviewer), work.reviewer_address or work.address))
     (work.change or work.submit)(by=actor(course.submitter, SEED.at + timedelta(minutes=1)))
     assert not read_return(open_page(client, work.address))
+    if kind is kinds.form:
+        [note] = open_page(browser_of(course.reviewer), work.reviewer_address).xpath("//*[@data-resubmitted]")
+        assert BECAUSE in note.text_content() and "未作任何修改" in note.text_content()
     if kind in COMPARED:
         for page, note in read_resubmissions(course):
             assert BECAUSE in note and work.changed in (page if kind is kinds.correction else note)

@@ -6,6 +6,7 @@ whose attendance a revision changes are compared.
 
 from collections.abc import Iterator, Mapping
 from typing import Any
+from uuid import UUID
 
 from django.db.models import QuerySet
 
@@ -20,7 +21,7 @@ def find_contradicted_lines(appraisal: Appraisal) -> QuerySet[AppraisalLine]:
     record = appraisal.activity
     if record.roll != RollKind.NAMED:
         return appraisal.lines.none()
-    revised = {key for revision in _list_revisions(appraisal) for key in _list_revised_people(revision)}
+    revised = {UUID(key) for revision in _list_revisions(appraisal) for key in _list_revised_people(revision)}
     present = record.attendances.filter(presence=Presence.PRESENT).values("person")
     lines = appraisal.lines.filter(person__in=revised)
     return lines.filter(takes_part=False, person__in=present) | lines.filter(takes_part=True).exclude(

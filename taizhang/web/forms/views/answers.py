@@ -19,6 +19,7 @@ from taizhang.domain.forms.actions import OPENED, save_answer_draft
 from taizhang.domain.forms.copies import Copy, CopyField
 from taizhang.domain.forms.cost import FORM_SOURCE, add_effort
 from taizhang.domain.forms.models import Answer
+from taizhang.domain.forms.resubmissions import find_resubmission
 from taizhang.domain.indicators.extents import to_period_or_span
 from taizhang.domain.indicators.query import format_days
 from taizhang.kernel.errors import Refused
@@ -159,6 +160,7 @@ def _render_stored(request: PageRequest, answer: Answer) -> HttpResponse:
     corrections = returns.screen.select_corrections(answer.corrections, copy) if form.file_name else answer.corrections
     context = _describe_copy(answer, returns, copy) | {
         "edit": None,
+        "resubmission": find_resubmission(answer),
         "differences": find_differences(answer, returns.copier, returns.screen) if form.file_name else None,
         "may_fill": answer.is_open(request.today) and may(FILL),
         "may_return": not answer.is_missing and form.stage(request.today) == "live" and may_issue(request, form),
