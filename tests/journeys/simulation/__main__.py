@@ -14,6 +14,7 @@ from multiprocessing import get_context
 from tests.journeys.simulation import worker
 
 MOST_PROCESSES = 4
+MONTHS_FOR_ALL_KINDS = 15 * 24  # A run of this length fails if a kind of event has never happened.
 
 
 def main() -> int:
@@ -26,11 +27,12 @@ def main() -> int:
                 print(f"  {failure}", flush=True)
             reports.append(report)
         print_totals(reports, options.months)
+        is_incomplete = len(reports) * options.months >= MONTHS_FOR_ALL_KINDS and list_missing_kinds(reports)
         failed = [report.seed for report in reports if report.failures]
         if failed and options.shorten_minutes:
             print(f"Shortening the first failure of seed {failed[0]} …", flush=True)
             print(pool.submit(worker.write_test, failed[0], options.months, options.shorten_minutes).result())
-    return int(bool(failed))
+    return int(bool(failed or is_incomplete))
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -57,6 +59,10 @@ def live_seeds(pool: Executor, options: argparse.Namespace) -> Iterator[worker.R
         yield from (future.result() for future in done)
 
 
+def list_missing_kinds(reports: list[worker.Report]) -> list[str]:
+    return [name for name in reports[0].happened if not any(report.happened[name] for report in reports)]
+
+
 def print_totals(reports: list[worker.Report], months: int) -> None:
     happened = Counter()
     refused = Counter()
@@ -67,7 +73,7 @@ def print_totals(reports: list[worker.Report], months: int) -> None:
     for name, times in happened.items():
         codes = ", ".join(f"{number} {code}" for (event, code), number in refused.most_common() if event == name)
         print(f"{name:32} {times:8}  {codes}")
-    missing = ", ".join(name for name, times in happened.items() if not times) or "none"
+    missing = ", ".join(list_missing_kinds(reports)) or "none"
     failed = ", ".join(str(report.seed) for report in reports if report.failures) or "none"
     years = len(reports) * months / 12
     print(f"\n{years:.4g} years in {len(reports)} seeds, with {happened.total()} events of {len(happened)} kinds.")

@@ -39,7 +39,7 @@ from tests.journeys.simulation.district import District, NoSubject
 from tests.journeys.simulation.events import UNDOING, load_events
 from tests.journeys.simulation.founding import found_district
 from tests.journeys.simulation.model import ONE_DAY, list_days
-from tests.journeys.simulation.script import Script
+from tests.journeys.simulation.script import OF_MATTERS, Script
 from tests.settings import REAL_CACHES
 from tests.support import databases
 from tests.support.plugins.file_readers import run_directly
@@ -51,10 +51,17 @@ AFTER_EACH_EVENT = (
     procedures.check_transfers,
     procedures.check_admissions,
     confirmations.check_transfer_duties,
-    decisions.check_decided_values,
     laws.check_laws,
 )
-AFTER_EACH_MONTH = (balances.check_money, balances.check_return, waiting.check_notices, laws.check_dependants)
+# This prints a document for each matter, which is too slow to follow the events that concern none.
+AFTER_EACH_MATTER = (decisions.check_decided_values,)
+AFTER_EACH_MONTH = (
+    balances.check_money,
+    balances.check_return,
+    waiting.check_notices,
+    laws.check_dependants,
+    *AFTER_EACH_MATTER,
+)
 # These checks request pages or count day by day. They take turns, so that most of the time goes to events.
 IN_TURN = (
     (waiting.check_to_do_list, balances.check_hours, outcomes.check_outcomes),
@@ -140,19 +147,22 @@ def _plan_checks(script: Script) -> Iterator[tuple[str, Collection]]:
 
 def _let_happen(name: str, district: District, outcome: Outcome) -> tuple:
     """Run an event, and return the checks that follow it."""
+    kind = load_events()[name]
     with outcome.catch(name):
         try:
-            page = load_events()[name].happen(district)
+            page = kind.happen(district)
         except NoSubject:
             return ()
         except Refused as refusal:
             outcome.refused[name, refusal.code] += 1
+            if refusal.code == kind.held_by:
+                outcome.happened[name] += 1
         else:
             outcome.happened[name] += 1
             assert page or not name.startswith(UNDOING), "The event does not name the page that it has affected."
             if page:
                 pages.open_as_both_sides(district, page)
-    return AFTER_EACH_EVENT
+    return AFTER_EACH_EVENT + (AFTER_EACH_MATTER if kind.is_of(OF_MATTERS) else ())
 
 
 @contextmanager

@@ -1,6 +1,6 @@
 """Draw the events of a seed, and shorten a list of events that fails."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from random import Random
@@ -10,13 +10,15 @@ from taizhang.kernel.periods import add_months
 from tests.journeys.simulation.events import load_events
 from tests.journeys.simulation.events.periods import plan_closing
 from tests.journeys.simulation.model import ONE_DAY, list_days
+from tests.journeys.simulation.stories import STORIES, plan_story
 
 MONTHLY = ("record_gathering", "collect_dues", "approve_records")  # No seed switches these off.
 FREQUENCIES = (0, 0, 0.3, 0.3, 0.5, 0.5, 2)  # A seed multiplies the usual frequency of each kind by one of these.
 OF_PROCEDURES = (".admissions", ".transfers")  # modules of events
 OF_OUTCOMES = (".outcomes",)
 OF_MATTERS = (".matters",)
-OF_OVERLAPS = (".overlaps",)
+OF_OVERLAPS = (".overlaps", ".results", ".round_trips")
+STORY_CHANCE = 0.6  # Each seed has so many of the stories.
 OFFICE_HOURS = range(8 * 60, 21 * 60)  # minutes of the day
 
 
@@ -44,19 +46,20 @@ def list_toured_events() -> list[str]:
 
 
 def draw_script(seed: int, months: int) -> Script:
-    """Draw some months of all kinds of event."""
-    script = _draw_months(seed, months, list(load_events()))
+    """Draw some months of all kinds of event, and some stories."""
+    script = _draw_months(seed, months, list(load_events()), STORIES)
     return replace(script, steps=[Step(f"{script.first_day} 00:30", "adopt_procedures"), *script.steps])
 
 
-def _draw_months(seed: int, months: int, kinds: list[str]) -> Script:
+def _draw_months(seed: int, months: int, kinds: list[str], stories: Sequence[str] = ()) -> Script:
     """Draw some months that begin shortly before the end of a year, so that even a few of them include a lock."""
     random = Random(seed)
     first = add_months(date(2019, 1, 1), -random.randint(1, min(max(months // 2, 1), 6)))
     last = add_months(first, months) - ONE_DAY
     days = list(list_days(first, last))
     steps = {}
-    for day, name in (*_draw_routine(days, random), *_draw_events(days, kinds, random)):
+    drawn = (*_draw_routine(days, random), *_draw_events(days, kinds, random), *_draw_stories(days, stories, random))
+    for day, name in drawn:
         free = [minute for minute in random.sample(OFFICE_HOURS, 20) if _write_moment(day, minute) not in steps]
         steps[_write_moment(day, free[0])] = name
     for day in (day for day in days if day.day == 1):
@@ -128,6 +131,13 @@ def _draw_events(days: list[date], kinds: list[str], random: Random) -> Iterator
                 day += timedelta(days=random.choice([0, 1, 3, 10, 25]))
                 if random.random() < 0.5:
                     yield day, follower
+
+
+def _draw_stories(days: list[date], stories: Sequence[str], random: Random) -> Iterator[tuple[date, str]]:
+    for story in stories:
+        if random.random() < STORY_CHANCE:
+            first = random.choice(days)
+            yield from ((first + later, name) for later, name in plan_story(story))
 
 
 def _write_moment(day: date, minute: int) -> str:

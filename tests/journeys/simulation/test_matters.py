@@ -16,7 +16,7 @@ FIRST_DAY = date(2018, 9, 1)
 STORY = """
 propose_matter change_amount vote_on_matter
 change_amount undo_vote change_amount vote_on_matter
-change_amount publish_resolution change_amount change_amount
+change_amount publish_resolution change_amount revise_proposed_amount
 """
 
 

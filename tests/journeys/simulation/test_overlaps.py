@@ -19,8 +19,8 @@ FIRST_DAY = date(2018, 9, 3)
 # One line is one day.
 STORY = """
 raise_finding rectify_finding record_gathering
-leave_page_open leave_page_open leave_page_open leave_page_open revise_record replace_rectification
-press_open_page press_open_page press_open_page accept_rectification
+adopt_procedures issue_letter_inside revise_letter revise_record
+press_open_pages accept_rectification
 collect_dues
 remit_dues remit_dues withdraw_remitted_collection
 open_appraisal announce_grades withdraw_graded_record
@@ -56,8 +56,10 @@ def test_without_the_rules_a_fault_of_each_kind_is_found(committing):
         del home_page.sources["decisions: acceptances"]
         failures = live_story().failures
     assert {(failure.source, failure.topic) for failure in failures} == {
-        ("press_open_page", "AssertionError in press_open_page"),
+        ("press_open_pages", "AssertionError in press_open_pages"),
         ("check_laws", "negative cash"),
         ("check_laws", "grade without a meeting"),
         ("accept_rectification", "AssertionError in from_to_do_page"),
     }
+    [unseen] = (failure.details for failure in failures if failure.source == "press_open_pages")
+    assert "/reviews/*/approval/" in unseen and "/registers/steps/*/receiving/" in unseen

@@ -4,6 +4,7 @@ import pytest
 
 from tests.journeys.simulation.events import load_events
 from tests.journeys.simulation.script import draw_script, shorten
+from tests.journeys.simulation.stories import STORIES, plan_story
 
 pytestmark = pytest.mark.slow
 
@@ -21,6 +22,12 @@ def test_each_seed_leaves_out_some_kinds_and_together_they_draw_all():
     drawn = [list_kinds(seed) for seed in range(20)]
     assert all(kinds < load_events().keys() for kinds in drawn)
     assert set.union(*drawn) == load_events().keys()
+
+
+def test_each_kind_is_in_a_story_or_in_the_routine():
+    told = {name for story in STORIES for _later, name in plan_story(story)}
+    routine = {"adopt_procedures", "begin_month", "continue_registers", "save_return", "assess_year"}
+    assert told | routine == load_events().keys()
 
 
 def test_a_script_is_shortened_to_the_steps_without_which_it_passes():

@@ -8,6 +8,7 @@ from django.test import RequestFactory
 
 from taizhang.core.cache import request_cache
 from taizhang.domain.access.models import Account
+from taizhang.web.additions import ToDo
 from taizhang.web.home.inbox import read_inbox
 from taizhang.web.inbox.rows import split_page
 from taizhang.web.ui.desk import desks
@@ -18,19 +19,20 @@ ALL_LINES = slice(0, 10_000)
 
 
 @contextmanager
-def from_to_do_page(user: User, *subject: UUID) -> Iterator[User]:
+def from_to_do_page(user: User, *subject: UUID, has_next_step: bool = False) -> Iterator[User]:
     """If the block's decision succeeds, its subject must have had one line before, and none afterwards.
 
-    `subject` has the identifiers by which a line may name it.
+    `subject` has the identifiers by which a line may name it. With `has_next_step`, another line may replace it.
     """
-    before = list_lines(user, subject)
+    before = [line.what for line in list_lines(user, subject)]
     yield user
-    after = list_lines(user, subject)
-    assert (len(before), after) == (1, []), f"{user.account} had the lines {before} for {subject}, and now has {after}."
+    after = [line.what for line in list_lines(user, subject)]
+    is_gone = not after or (has_next_step and after != before and len(after) == 1)
+    assert len(before) == 1 and is_gone, f"{user.account} had the lines {before} for {subject}, and now has {after}."
 
 
 @request_cache()
-def list_lines(user: User, subject: Collection[UUID]) -> list[str]:
+def list_lines(user: User, subject: Collection[UUID]) -> list[ToDo]:
     """List the lines of a user's own work that lead to a row, or whose decision covers it."""
     sent = RequestFactory().get("/inbox/")
     sent.user = Account.objects.get(pk=user.account.pk)
@@ -42,5 +44,5 @@ def list_lines(user: User, subject: Collection[UUID]) -> list[str]:
         listed = [record.pk for record in form.fields.context.get("records", ())] if form and form.fields else []
         text = f"{line.url} {line.action_url} {line.about} {listed} {form and form.url} {decision and decision.parts}"
         if any(str(key) in text for key in subject):
-            found.append(f"{line.what} {line.url}")
+            found.append(line)
     return found

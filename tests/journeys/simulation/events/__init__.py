@@ -30,11 +30,15 @@ Happen = Callable[[District], Affected | None]
 
 @dataclass(frozen=True)
 class Event:
-    """A kind of event, how often a year it is drawn, and the kinds that are likely to follow within days."""
+    """A kind of event, how often a year it is drawn, and the kinds that are likely to follow within days.
+
+    An event that tries to undo what others have built on has also happened if it is refused with the code `held_by`.
+    """
 
     happen: Happen
     times: float
     then: tuple[str, ...]
+    held_by: str
 
     def is_of(self, modules: tuple[str, ...]) -> bool:
         return self.happen.__module__.endswith(modules)
@@ -43,12 +47,12 @@ class Event:
 _events: dict[str, Event] = {}
 
 
-def event(times: float, then: str = "") -> Callable[[Happen], Happen]:
+def event(times: float, then: str = "", held_by: str = "") -> Callable[[Happen], Happen]:
     """Register a kind of event under the name of its function."""
 
     def register(happen: Happen) -> Happen:
         assert happen.__name__ not in _events
-        _events[happen.__name__] = Event(happen, times, tuple(then.split()))
+        _events[happen.__name__] = Event(happen, times, tuple(then.split()), held_by)
         return happen
 
     return register

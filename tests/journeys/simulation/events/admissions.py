@@ -22,6 +22,7 @@ from tests.journeys.simulation.events.members import (
     transfer_member,
 )
 from tests.journeys.simulation.model import Member, Span
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE, User, must_succeed, write_csv
 from tests.support.factories import registers
 
@@ -77,7 +78,10 @@ def submit_approval(district):
 @event(1)
 def return_approval(district):
     case = _choose_case(district, lambda case: case.waiting)
-    district.office(case.branch).decide(f"registers/steps/{case.find_step(case.waiting).pk}/return", because=BECAUSE)
+    step = case.find_step(case.waiting)
+    # The approval is the committee's own step, so it is still to be taken.
+    with from_to_do_page(district.office(case.branch), case.pk, has_next_step=True) as user:
+        user.decide(f"registers/steps/{step.pk}/return", because=BECAUSE)
     return Affected(f"/{case.path}/", case.branch, BECAUSE)
 
 

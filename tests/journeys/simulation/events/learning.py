@@ -99,7 +99,7 @@ def set_exam(district):
 @event(1)
 def sit_exam(district):
     exam = district.choose(Exam.objects.filter(ends_on__gte=district.today))
-    by = district.sign_in([district.choose_member().pk]).by
+    by = district.sign_in(member.pk for member in district.members.values() if not member.ending).by
     sitting = answering.begin_sitting(exam=exam, person_id=by.person_id, device="phone", now=by.at)
     asked = answering.list_questions(sitting)[0]
     answering.save_answer(sitting=sitting, asked=asked, answer=["B"], device="phone", now=by.at)

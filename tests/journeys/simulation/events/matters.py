@@ -7,7 +7,9 @@ from taizhang.domain.registers.models import Entry, Register, StepTaken
 from tests.journeys.simulation.district import District
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.model import ONE_DAY, Matter
-from tests.journeys.simulation.users import BECAUSE, must_succeed
+from tests.journeys.simulation.open_pages import is_decided_unseen, leave_line_open
+from tests.journeys.simulation.to_do import from_to_do_page
+from tests.journeys.simulation.users import BECAUSE, User, must_succeed
 from tests.support.factories import registers
 
 MATTERS = "village-matters"
@@ -54,19 +56,24 @@ def change_amount(district):
     An amount that a meeting has voted on counts until a second person approves the change.
     """
     matter = _choose_matter(district, bool)
-    values = Entry.objects.get(pk=matter.pk).values
     amount = matter.amount + 720_000
     because = district.random.choice(["", BECAUSE])
-    reason = {"correction-reason": because} if because else {}
-    with must_succeed():
-        district.office().submit(f"/{matter.path}/change/", **(values | {"amount": amount}), **reason)
-    for proposal in StepTaken.objects.proposals().filter(entry=matter.pk):
-        assert Entry.objects.get(pk=matter.pk).values == values, "One person has changed a voted amount."
-        with must_succeed():
-            district.office(colleague=1).decide(f"registers/steps/{proposal.pk}/confirmation")
-    if matter.voted:
-        matter.corrections.append((matter.amount, amount, because))
-    matter.amount = amount
+    _submit_amount(district, matter, amount, because)
+    _approve_amount(district, matter, amount, because)
+
+
+@event(1)
+def revise_proposed_amount(district):
+    """A correction of a voted amount is replaced while the second person has it open."""
+    matter = _choose_matter(district, lambda matter: matter.voted)
+    _submit_amount(district, matter, matter.amount + 1_000, BECAUSE)
+    proposal = StepTaken.objects.proposals().get(entry=matter.pk)
+    leave_line_open(district, _find_reviewer(district, matter), matter.pk)
+    amount = matter.amount + 720_000
+    _submit_amount(district, matter, amount, BECAUSE)
+    is_decided = is_decided_unseen(district.open_pages[proposal.pk])
+    _approve_amount(district, matter, amount, BECAUSE)
+    assert not is_decided, "The page of a replaced correction has approved something."
 
 
 @event(1, then="vote_on_matter")
@@ -77,6 +84,27 @@ def undo_vote(district):
     matter.voted = None
     matter.corrections.clear()
     return Affected(f"/{matter.path}/", district.find_successor(vote.entry.organization.code))
+
+
+def _submit_amount(district: District, matter: Matter, amount: int, because: str) -> None:
+    values = Entry.objects.get(pk=matter.pk).values
+    reason = {"correction-reason": because} if because else {}
+    with must_succeed():
+        district.office().submit(f"/{matter.path}/change/", **(values | {"amount": amount}), **reason)
+    assert not matter.voted or Entry.objects.get(pk=matter.pk).values == values, "One person changed a voted amount."
+
+
+def _approve_amount(district: District, matter: Matter, amount: int, because: str) -> None:
+    for proposal in StepTaken.objects.proposals().filter(entry=matter.pk):
+        with must_succeed(), from_to_do_page(_find_reviewer(district, matter), matter.pk) as user:
+            user.decide(f"registers/steps/{proposal.pk}/confirmation")
+    if matter.voted:
+        matter.corrections.append((matter.amount, amount, because))
+    matter.amount = amount
+
+
+def _find_reviewer(district: District, matter: Matter) -> User:
+    return district.office(district.find_successor(Entry.objects.get(pk=matter.pk).organization.code))
 
 
 def _choose_matter(district: District, condition: Callable[[Matter], object]) -> Matter:

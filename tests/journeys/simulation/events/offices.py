@@ -18,7 +18,7 @@ from taizhang.domain.notices.circulars import Audience, CircularEntry
 from taizhang.domain.notices.models import Circular
 from taizhang.domain.registers.actions.entries.entries import remove_entry
 from taizhang.domain.registers.actions.steps import steps
-from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.reports.actions import handovers, reports
 from taizhang.domain.reports.models import Report
 from taizhang.kernel.ids import uuid7
@@ -28,13 +28,24 @@ from taizhang.modules.committees import actions as committees
 from taizhang.modules.committees.entries import MeetingEntry, MeetingSheetEntry
 from taizhang.modules.experts import actions as experts
 from taizhang.modules.experts.models import Consultation, Expert
-from tests.journeys.simulation.district import LASTING_BRANCH, STREETS, TOP, load_organization
+from tests.journeys.simulation.district import LASTING_BRANCH, STREETS, TOP, District, NoSubject, load_organization
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE
 from tests.support.factories import assignments, burden
 
 PROJECTS = "investment-projects"
+
+
+def begin_project(district: District, entry: Entry) -> StepTaken:
+    """Take the steps of a project up to the one that is reviewed, and return that."""
+    if entry.step == "started":
+        raise NoSubject
+    by = district.office(entry.organization.code).by
+    order = ["", "signed", "planned", "land", "started"]
+    for code in order[order.index(entry.step) + 1 :]:
+        taken = steps.take_step(entry=entry, step=code, on=district.today, words="见档案", because=BECAUSE, by=by)
+    return taken
 
 
 @event(1, then="cancel_visit")
@@ -120,7 +131,8 @@ def file_case(district):
 @event(1)
 def answer_case(district):
     case = district.choose(Case.objects.filter(kind=CaseKind.SUGGESTION))
-    cases.answer_case(case=case, words="今后只报一次", by=district.office(case.office.code).by)
+    with from_to_do_page(district.office(case.office.code), case.pk) as user:
+        cases.answer_case(case=case, words="今后只报一次", by=user.by)
 
 
 @event(1, then="diagnose")
@@ -251,11 +263,9 @@ def take_step(district):
 def return_step(district):
     """Take a project as far as its reviewed step, and send that back."""
     entry = district.choose(Entry.objects.filter(register_code=PROJECTS, removed_at=None))
-    by = district.office(entry.organization.code).by
-    order = ["", "signed", "planned", "land", "started"]
-    for code in order[order.index(entry.step) + 1 :]:
-        taken = steps.take_step(entry=entry, step=code, on=district.today, words="见档案", because=BECAUSE, by=by)
-    steps.return_step(step=taken, because=BECAUSE, by=district.office().by)
+    taken = begin_project(district, entry)
+    with from_to_do_page(district.office(), entry.pk) as user:
+        steps.return_step(step=taken, because=BECAUSE, by=user.by)
     return Affected(f"/registers/entries/{entry.pk}/", entry.organization.code, BECAUSE)
 
 

@@ -22,6 +22,7 @@ from tests.journeys.simulation.district import TOP, District, load_organization
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.events.records import TOPICS
 from tests.journeys.simulation.model import list_hours
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE
 
 THEME_DAY = "L05"
@@ -88,7 +89,8 @@ def request_waiver(district):
 @event(1)
 def confirm_waiver(district):
     duty = _choose_pending_waiver(district)
-    waiver_requests.confirm_waivers(duty_ids=[duty.pk], by=district.office().by)
+    with from_to_do_page(district.office(), duty.pk) as user:
+        waiver_requests.confirm_waivers(duty_ids=[duty.pk], by=user.by)
     assert not Duty.objects.owed().filter(pk=duty.pk).exists(), "A duty is owed although its waiver is confirmed."
 
 

@@ -5,11 +5,13 @@ from random import Random
 
 from taizhang.config import jobs
 from taizhang.domain.assessments.actions import assessments, objections, overrides
+from taizhang.domain.assessments.actions.false_records import decide_veto
 from taizhang.domain.assessments.models import Assessment, Deviation, Objection, Override, Stage
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.actions.workdays import set_workdays
 from taizhang.domain.duties.models import Pack
 from taizhang.domain.orgs.calendar import DayEntry
+from taizhang.domain.records.models import Activity
 from taizhang.domain.years import actions as years
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period, add_months
@@ -78,6 +80,12 @@ def assess_quarter(district):
 
 @event(0)
 def assess_year(district):
+    """Decide first on the veto of each branch that has false records."""
+    period = _find_ended(district, PeriodKind.YEAR)
+    false = Activity.objects.filter(pk__in=district.false_records.values(), held_on__year=period.first.year)
+    for key in sorted(set(false.values_list("organization", flat=True))):
+        applies = district.random.random() < 0.5
+        decide_veto(organization_id=key, period=period, applies=applies, because=BECAUSE, by=district.office().by)
     _close(district, PeriodKind.YEAR)
 
 
@@ -120,7 +128,7 @@ def propose_unlocking(district):
 
 @event(1, then="record_gathering lock_results")
 def confirm_unlocking(district):
-    override = district.choose(Override.objects.waiting())
+    override = district.choose(Override.objects.waiting().filter(kind=Deviation.UNLOCK))
     with must_succeed(), from_to_do_page(district.office(colleague=1), override.pk) as user:
         overrides.confirm_override(override=override, by=user.by)
         note_unlocking(district, Period.parse(override.assessment.period))

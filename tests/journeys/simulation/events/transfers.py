@@ -18,7 +18,8 @@ from tests.journeys.simulation.events.dues import assess_members
 from tests.journeys.simulation.events.imports import apply_import, name_branch, preview_row
 from tests.journeys.simulation.events.members import GROUNDS, end_membership, invent_name, transfer_member
 from tests.journeys.simulation.model import ONE_DAY, OUTSIDE, Member, Span
-from tests.journeys.simulation.users import BECAUSE, must_succeed
+from tests.journeys.simulation.to_do import from_to_do_page
+from tests.journeys.simulation.users import BECAUSE, User, must_succeed
 
 FAR_AWAY = "洛阳市涧西区某厂党委"
 
@@ -37,17 +38,18 @@ def issue_letter_out(district):
 
 @event(4, then="undo_transfer")
 def accept_letter(district):
-    letter, member = _choose_letter(district, lambda letter: "branch" in letter.values)
+    letter, member = choose_letter(district, lambda letter: "branch" in letter.values)
     to = district.find_successor(letter.values["branch"])
     day = district.choose_day(after=letter.steps["letter"] - ONE_DAY)
-    by = district.secretary(to).by
-    accept_member(entry=Entry.objects.get(pk=letter.pk), on=day, by=by)
+    with from_to_do_page(district.secretary(to), letter.pk) as user:
+        by = user.by
+        accept_member(entry=Entry.objects.get(pk=letter.pk), on=day, by=by)
     is_confirmed = letter.find_step("received").confirmed
     is_within_street = district.branches[to].street == district.branches[member.branch].street
     assert is_confirmed == is_within_street, "Only a transfer between streets waits for the committee."
     if not is_within_street:
         committee = district.office(to)
-        with must_succeed():
+        with must_succeed(), from_to_do_page(committee, letter.pk):
             accept_member(entry=Entry.objects.get(pk=letter.pk), on=day, by=committee.by)
         _note_confirmer(district, letter, committee.by.name)
     elif by.person_id != letter.find_step("letter").by_person_id:
@@ -58,26 +60,23 @@ def accept_letter(district):
 
 @event(1)
 def refuse_letter(district):
-    letter, _member = _choose_letter(district, lambda letter: "branch" in letter.values)
-    secretary = district.secretary(district.find_successor(letter.values["branch"]))
-    refuse_member(entry=Entry.objects.get(pk=letter.pk), because=BECAUSE, by=secretary.by)
+    letter, _member = choose_letter(district, lambda letter: "branch" in letter.values)
+    with from_to_do_page(find_answerer(district, letter), letter.pk) as user:
+        refuse_member(entry=Entry.objects.get(pk=letter.pk), because=BECAUSE, by=user.by)
 
 
 @event(2, then="confirm_receipt leave_despite_receipt")
 def enter_receipt(district):
-    letter, member = _choose_letter(district, lambda letter: "branch" not in letter.values and not letter.waiting)
-    values = {"received_on": district.choose_day(after=letter.steps["letter"] - ONE_DAY)}
-    district.secretary(member.branch).send(
-        f"{letter.path}/steps", step="received", on=district.today, values=values, because=BECAUSE
-    )
+    letter, member = choose_letter(district, lambda letter: "branch" not in letter.values and not letter.waiting)
+    submit_receipt(district, letter, member)
 
 
 @event(2, then="correct_ending undo_ending")
 def confirm_receipt(district):
     letter = district.choose(case for case in read_cases(TRANSFERS) if case.is_open and case.waiting)
     member = district.members[letter.person_id]
-    office = district.office(district.find_successor(letter.branch))
-    office.decide(f"registers/steps/{letter.find_step('received').pk}/confirmation")
+    with from_to_do_page(find_answerer(district, letter), letter.pk) as office:
+        office.decide(f"registers/steps/{letter.find_step('received').pk}/confirmation")
     _note_confirmer(district, letter, office.by.name)
     if not find_move_under_review(letter, member):
         day = date.fromisoformat(letter.values["received_on"])
@@ -87,7 +86,7 @@ def confirm_receipt(district):
 
 @event(1, then="confirm_receipt undo_ending")
 def leave_despite_receipt(district):
-    letter, member = _choose_letter(district, lambda letter: letter.waiting)
+    letter, member = choose_letter(district, lambda letter: letter.waiting)
     end_membership(district, member, "moved_out")
     assert not letter.find_step("received").confirmed, "The roster has confirmed a receipt that was waiting."
 
@@ -114,14 +113,14 @@ def undo_transfer(district):
 @event(2)
 def transfer_despite_letter(district):
     """Transfer the member of an open letter on the roster, to its destination or to any other."""
-    letter, member = _choose_letter(district)
+    letter, member = choose_letter(district)
     other = district.choose_branch(other_than=member.branch).code
     transfer_member(district, member, district.random.choice([letter.values.get("branch", other), other]))
 
 
 @event(1.5, then="correct_ending undo_ending")
 def leave_despite_letter(district):
-    end_membership(district, _choose_letter(district)[1], district.random.choice(GROUNDS))
+    end_membership(district, choose_letter(district)[1], district.random.choice(GROUNDS))
 
 
 @event(2)
@@ -130,7 +129,7 @@ def arrive_with_letter(district):
     day = district.choose_day()
     by = district.secretary(branch).by
     person = PersonEntry(invent_name(district), load_organization(branch), starts_on=day, joined_on=date(2001, 7, 1))
-    letter = IncomingLetter(_invent_number(district), FAR_AWAY)
+    letter = IncomingLetter(invent_number(district), FAR_AWAY)
     register = Register.objects.filter(code=TRANSFERS).latest("version")
     district.letters.add(register_arrival(register=register, letter=letter, person=person, by=by).pk)
     member = Member(Person.objects.get(name=person.name), [Span(day, branch=branch)], person.joined_on)
@@ -167,8 +166,22 @@ def undo_imported_departure(district):
     return Affected(f"/people/{member.pk}/", member.branch)
 
 
+def submit_receipt(district: District, letter: Case, member: Member) -> None:
+    values = {"received_on": district.choose_day(after=letter.steps["letter"] - ONE_DAY)}
+    district.secretary(member.branch).send(
+        f"{letter.path}/steps", step="received", on=district.today, values=values, because=BECAUSE
+    )
+
+
+def find_answerer(district: District, letter: Case) -> User:
+    """Return the receiving secretary, or the office that confirms a receipt from outside the district."""
+    if "branch" in letter.values:
+        return district.secretary(district.find_successor(letter.values["branch"]))
+    return district.office(district.find_successor(letter.branch))
+
+
 def _issue(district: District, member: Member, **values: str) -> None:
-    values |= {"name": _invent_number(district), "member": str(member.pk)}
+    values |= {"name": invent_number(district), "member": str(member.pk)}
     steps = [{"step": "letter", "on": district.choose_day(after=member.stays[-1].first - ONE_DAY)}]
     secretary = district.secretary(member.branch)
     answer = secretary.send(f"registers/{TRANSFERS}/entries", organization=member.branch, values=values, steps=steps)
@@ -179,11 +192,11 @@ def _note_confirmer(district: District, letter: Case, name: str) -> None:
     district.confirmers[letter.pk, letter.find_step("received").at] = name
 
 
-def _invent_number(district: District) -> str:
+def invent_number(district: District) -> str:
     return f"第{district.random.randrange(10**6)}号"
 
 
-def _choose_letter(district: District, condition: Callable[[Case], object] = bool) -> tuple[Case, Member]:
+def choose_letter(district: District, condition: Callable[[Case], object] = bool) -> tuple[Case, Member]:
     letters = (case for case in read_cases(TRANSFERS) if case.is_open and condition(case))
     letter = district.choose(
         case for case in letters if not find_move_under_review(case, district.members[case.person_id])

@@ -1,5 +1,7 @@
 """Elections, appraisals, talks, members' scores and surveys."""
 
+from collections import Counter
+
 from taizhang.domain.records.models import Attendance
 from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions import scores, sheets, talks
@@ -17,11 +19,13 @@ from tests.support.factories import surveys
 from tests.support.factories.elections import Meeting
 
 SECRET_OF_A_TALK = "家里有难言的困难"
+FEWEST_VOTERS = 5  # Four of them stand for three seats, and one leaves.
 
 
 @event(1.2, then="hold_election hold_election confirm_election revoke_election fill_vacancies")
 def open_election(district):
-    branch = district.choose_branch().code
+    sizes = Counter(member.branch for member in district.members.values() if not member.ending)
+    branch = district.choose(row for row in district.open_branches if sizes[row.code] >= FEWEST_VOTERS).code
     by = district.secretary(branch).by
     entry = ElectionEntry(held_on=district.today, seats=3)
     Meeting(preparation.open_election(organization=load_organization(branch), entry=entry, by=by), by).nominate()
