@@ -236,6 +236,7 @@ def test_a_revocation_restores_the_posts_from_the_day_of_the_confirmation():
     scene = stages.confirmed()
     revoke(scene)
     assert (list_posts(scene.town.first, CONFIRMED_ON), scene.held.now.election.stage) == (FORMER_POSTS, "submitted")
+    assert not Post.objects.filter(organization=scene.town.first, starts_on=CONFIRMED_ON)
 
 
 def test_a_confirmation_cannot_be_revoked_once_the_next_election_is_opened():

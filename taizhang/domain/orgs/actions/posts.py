@@ -141,6 +141,21 @@ def release_holder(post: Post, on: date, by: Actor) -> Post:
     return post
 
 
+def rejoin_posts(organization: Organization, on: date) -> None:
+    """Join each post that begins `on` to the same holder's post that ended the day before, within the calling action.
+
+    This undoes a handover of that day, so that the holders keep the day on which they first took their posts.
+    """
+    posts = Post.objects.filter(organization=organization)
+    begun = {(post.person_id, post.kind): post for post in posts.filter(starts_on=on)}
+    for earlier in posts.filter(ends_on=on - ONE_DAY):
+        if later := begun.get((earlier.person_id, earlier.kind)):
+            watch(Post.objects.filter(pk__in=(earlier.pk, later.pk)))
+            Post.objects.filter(pk=later.pk).delete()
+            earlier.ends_on = later.ends_on
+            earlier.save(update_fields=["ends_on"])
+
+
 def _post_subjects(posts: Sequence[Post]) -> list[UUID]:
     """List the IDs that a bulk appointment's audit entry is about: the posts, holders and organisations."""
     holders = dict.fromkeys(post.person_id for post in posts)

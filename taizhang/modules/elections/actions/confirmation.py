@@ -30,7 +30,7 @@ from taizhang.domain.duties.packs import pack_in_force
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.actions.organizations import update_description
-from taizhang.domain.orgs.actions.posts import release_holder
+from taizhang.domain.orgs.actions.posts import rejoin_posts, release_holder
 from taizhang.domain.orgs.belonging import find_non_members
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kind_rules import BRANCHES
@@ -166,6 +166,7 @@ def revoke_confirmation(*, election: Election, because: str, by: Actor) -> None:
     if submission.state == State.APPROVED:
         undo_approvals(submission_ids=[submission.pk], because=because, by=by)
     _hand_over(organization, [(UUID(key), PostKind(kind)) for key, kind in election.predecessors], confirmed_on, by)
+    rejoin_posts(organization, confirmed_on)
     update_description(organization=organization, facts={"elected_on": election.previous_election_on}, by=by)
     election.confirmed_on = None
     election.predecessors = []
