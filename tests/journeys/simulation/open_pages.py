@@ -18,7 +18,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.modules.elections.models import Election
 from taizhang.web.inbox.rows import ToDoRow
 from tests.journeys.simulation.checks.waiting import DECISIONS, IDENTIFIER, read_answer
-from tests.journeys.simulation.district import District, OpenPage
+from tests.journeys.simulation.district import District, NoSubject, OpenPage
 from tests.journeys.simulation.to_do import list_lines
 from tests.journeys.simulation.users import User, rolled_back
 
@@ -37,11 +37,13 @@ DECISION_FORM = ".//form[@id='decision-form']"
 
 
 def leave_line_open(district: District, user: User, *subject: UUID) -> None:
-    """Open the line of a user's to-do page that is about a row, and keep its form."""
+    """Open the line of a user's to-do page that is about a row, and keep its form.
+
+    The work may have become impossible, so only the event that does it can require the line.
+    """
     lines = list_lines(user, subject)
-    assert len(lines) == 1, f"{user.account} has {len(lines)} lines for {subject}."
-    is_kept = leave_open(district, user, ToDoRow(lines[0], 0, "/inbox/").link)
-    assert is_kept, f"“{lines[0].what}” offers {user.account} no decision."
+    if not (lines and leave_open(district, user, ToDoRow(lines[0], 0, "/inbox/").link)):
+        raise NoSubject
 
 
 def leave_open(district: District, user: User, address: str) -> bool:

@@ -33,7 +33,7 @@ STORIES = (
     "approve_empty_record complete_record approve_empty_record uphold_doubted_record award_points reverse_points",
     "make_up_duty find_false_record apply_veto replace_false_record withdraw_false_record",
     "waive_duty withdraw_waiver request_waiver refuse_waiver request_waiver confirm_waiver",
-    "explain_duty explain_duty replace_explanation press_open_pages answer_explanation",
+    "explain_duty explain_duty explain_duty replace_explanation press_open_pages answer_explanation",
     # Dues
     "change_income withdraw_assessment collect_dues refund_credit withdraw_payment withdraw_collection",
     "request_relief decide_relief reopen_relief withdraw_relief import_two_part_payments",
@@ -41,13 +41,16 @@ STORIES = (
     # Votes
     "open_election hold_election revise_election press_open_pages confirm_election_and_undo confirm_election "
     "reverse_record_of_election revoke_election fill_vacancies return_election cancel_election",
-    "open_appraisal withdraw_graded_record submit_appraisal_again announce_grades correct_grade withdraw_graded_record",
+    "open_appraisal announce_grades correct_grade withdraw_graded_record",
+    "open_appraisal withdraw_graded_record submit_appraisal_again announce_grades",
     "record_talk open_survey close_survey show_scores object_to_score 12 close_scores",
     # Assessments
     "make_up_duty make_up_duty assess_quarter excuse_lateness raise_objection withdraw_objection raise_objection "
     "answer_objection withdraw_excuse propose_special_score replace_special_score press_open_pages "
     "confirm_special_score 3 publish_results reverse_scored_record waive_scored_duty correct_results "
     "propose_special_score withdraw_special_score lock_results propose_unlocking confirm_unlocking",
+    "make_up_duty assess_quarter excuse_lateness withdraw_excuse propose_special_score withdraw_special_score "
+    "8 publish_results waive_scored_duty waive_scored_duty correct_results",
     "lock_year unlock_year run_nightly_jobs change_rules declare_holidays",
     # Learning
     "offer_course answer_invitation withdraw_invitation cancel_course",
@@ -57,7 +60,7 @@ STORIES = (
     "raise_finding rectify_finding replace_rectification press_open_pages return_rectification rectify_finding "
     "accept_rectification withdraw_finding",
     "plan_visit cancel_visit file_case answer_case issue_circular recall_circular print_birthday_cards",
-    "consult_expert diagnose consult_expert withdraw_consultation answer_assignment return_answer",
+    "consult_expert withdraw_consultation consult_expert diagnose answer_assignment return_answer",
     "send_form answer_form return_form withdraw_sent_form hold_committee_meeting remove_deciding_meeting",
     "draft_report sign_report 31 draft_report return_report",
     # Registers

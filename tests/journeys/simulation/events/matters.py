@@ -8,7 +8,7 @@ from tests.journeys.simulation.district import District
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.model import ONE_DAY, Matter
 from tests.journeys.simulation.open_pages import is_decided_unseen, leave_line_open
-from tests.journeys.simulation.to_do import from_to_do_page
+from tests.journeys.simulation.to_do import from_line_of_entry
 from tests.journeys.simulation.users import BECAUSE, User, must_succeed
 from tests.support.factories import registers
 
@@ -65,7 +65,9 @@ def change_amount(district):
 @event(1)
 def revise_proposed_amount(district):
     """A correction of a voted amount is replaced while the second person has it open."""
-    matter = _choose_matter(district, lambda matter: matter.voted)
+    branches = [branch.pk for branch in district.open_branches]
+    kept = set(Entry.objects.filter(organization__in=branches).values_list("pk", flat=True))
+    matter = _choose_matter(district, lambda matter: matter.voted and matter.pk in kept)
     _submit_amount(district, matter, matter.amount + 1_000, BECAUSE)
     proposal = StepTaken.objects.proposals().get(entry=matter.pk)
     leave_line_open(district, _find_reviewer(district, matter), matter.pk)
@@ -96,7 +98,7 @@ def _submit_amount(district: District, matter: Matter, amount: int, because: str
 
 def _approve_amount(district: District, matter: Matter, amount: int, because: str) -> None:
     for proposal in StepTaken.objects.proposals().filter(entry=matter.pk):
-        with must_succeed(), from_to_do_page(_find_reviewer(district, matter), matter.pk) as user:
+        with must_succeed(), from_line_of_entry(district, _find_reviewer(district, matter), matter.pk) as user:
             user.decide(f"registers/steps/{proposal.pk}/confirmation")
     if matter.voted:
         matter.corrections.append((matter.amount, amount, because))
@@ -104,7 +106,7 @@ def _approve_amount(district: District, matter: Matter, amount: int, because: st
 
 
 def _find_reviewer(district: District, matter: Matter) -> User:
-    return district.office(district.find_successor(Entry.objects.get(pk=matter.pk).organization.code))
+    return district.office(Entry.objects.get(pk=matter.pk).organization.code)
 
 
 def _choose_matter(district: District, condition: Callable[[Matter], object]) -> Matter:

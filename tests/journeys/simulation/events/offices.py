@@ -130,7 +130,7 @@ def file_case(district):
 
 @event(1)
 def answer_case(district):
-    case = district.choose(Case.objects.filter(kind=CaseKind.SUGGESTION))
+    case = district.choose(Case.objects.with_state().unanswered().filter(kind=CaseKind.SUGGESTION))
     with from_to_do_page(district.office(case.office.code), case.pk) as user:
         cases.answer_case(case=case, words="今后只报一次", by=user.by)
 

@@ -7,7 +7,7 @@ from taizhang.domain.assessments.scores import list_coming_changes
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.periods import Period
-from tests.journeys.simulation.district import LASTING_BRANCH, District, NoSubject
+from tests.journeys.simulation.district import LASTING_BRANCH, District
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.open_pages import leave_line_open
 from tests.journeys.simulation.to_do import from_to_do_page
@@ -71,7 +71,9 @@ def correct_results(district):
 @event(0.5, then="replace_special_score confirm_special_score")
 def propose_special_score(district):
     assessment = district.choose(Assessment.objects.exclude(stage=Stage.LOCKED))
-    _propose_score(district, district.choose(assessment.results.filter(revision=assessment.revision)))
+    results = assessment.results.filter(revision=assessment.revision).exclude(units=None)
+    # The second person also keeps the records of the lasting branch, and so must not decide on it.
+    _propose_score(district, district.choose(results.exclude(organization__code=LASTING_BRANCH)))
 
 
 @event(0.5, then="press_open_pages confirm_special_score")
@@ -98,8 +100,6 @@ def withdraw_special_score(district):
 
 
 def _propose_score(district: District, result: Result) -> None:
-    if result.units is None:
-        raise NoSubject
     units = district.random.randrange(50, 100) * POINT
     entry = overrides.OverrideEntry(Deviation.OVERRIDE, BECAUSE, result.organization, units)
     overrides.propose_override(assessment=result.assessment, entry=entry, by=district.office().by)

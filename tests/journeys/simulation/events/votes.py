@@ -129,7 +129,8 @@ def show_scores(district):
 
 @event(0.5)
 def object_to_score(district):
-    score = district.choose(MemberScore.objects.filter(round__objections_until__gte=district.today))
+    shown = MemberScore.objects.filter(round__objections_until__gte=district.today)
+    score = district.choose(shown.filter(person__account__is_active=True))
     scores.set_objection(score=score, text="少算了一次", by=district.sign_in([score.person_id]).by)
 
 
