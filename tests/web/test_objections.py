@@ -154,6 +154,9 @@ def test_a_proposed_score_is_sent_back_with_a_reason_which_its_proposer_reads_un
     # A new proposal answers the return, and withdrawing it is no decision.
     district.post(rejection, {"because": because}, follow=True)
     again = assessments.override(preview, units=60_000_000, **values)
+    for address in (page, "/inbox/?kind=overrides"):
+        [note] = read_page(district, address).xpath("//*[@data-resubmitted]")
+        assert because in note.text_content() and "61.50 → 60.00" in note.text_content()
     proposer.post(f"/scores/deviations/{again.pk}/rejection/")
     district.post(reopening)
     assert not Override.objects.waiting().exists()

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from django.db.models import F, OuterRef, QuerySet, Subquery
@@ -16,6 +17,7 @@ from taizhang.domain.assessments.waiting import is_outsider
 from taizhang.domain.orgs.models import Placement
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.effects import describe_override
+from taizhang.web.assessments.scores.resubmissions import find_resubmission
 from taizhang.web.decision_kinds import Decider, find_full_names
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
 from taizhang.web.ui.formats import format_period
@@ -56,6 +58,7 @@ def describe_open(request: PageRequest, override: Override) -> Decision:
         decision,
         content=TemplateFragment("assessments/scores/correction.html", {"correction": correction}),
         form=_build_form(override, correction["seen"]),
+        find_resubmission=partial(find_resubmission, override),
     )
 
 

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from taizhang.core.actions import last_entry_number
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.ballots.actions.voting import vote_by_code
@@ -13,6 +14,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Standing
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.scoring import POINT
 from taizhang.kernel.voting.ballots import Choice, Marks, PaperCount
 from taizhang.kernel.voting.quorum import ONE_THIRD
@@ -82,6 +84,13 @@ def test_only_formal_members_count_for_the_third_and_a_probationary_member_gets_
     with refused("assessments.text"):
         sheets.correct_grade(line=late, grade="qualified", because=" ", by=SEED)
     assert sheet.lines.filter(grade="excellent").count() == 2
+
+    colleague = replace(SEED, person_id=uuid7(), seen=last_entry_number())
+    first, second = sheet.lines.filter(grade="qualified")[:2]
+    sheets.correct_grade(line=first, grade="basically", because="抄错", by=SEED)
+    sheets.correct_grade(line=second, grade="basically", because="抄错", by=colleague)
+    with refused("actions.unseen"):
+        sheets.correct_grade(line=first, grade="qualified", because="抄错", by=colleague)
 
 
 def test_a_branch_has_one_appraisal_a_year_and_only_of_a_gathering_recorded_as_one(db):

@@ -166,4 +166,13 @@ def test_a_refusal_at_the_address_of_a_step_names_who_came_first(case, route):
         undo_step(step=receipt, because="点错", by=actor(first))
     form = {"seen_until": seen, "on": DAY, "because": "不妥"}
     answer = browser.post(reverse(route, args=[receipt.pk]), form, headers={"Referer": case.page}, follow=True)
-    assert f"{first.person.name}在您打开后" in answer.text
+    assert f"本次操作未保存。{first.person.name}于" in answer.text
+
+
+def test_a_sender_who_withdraws_a_letter_that_was_refused_meanwhile_reads_who_refused_it(case, town):
+    browser = browser_of(town.secretary)
+    seen = html.fromstring(browser.get(case.page).text).xpath("//main//input[@name='seen_until']/@value")[0]
+    case.refuse(case.secretary)
+    form = {"seen_until": seen, "step": "withdrawn", "withdrawn-on": DAY, "withdrawn-note": "本人不再转出"}
+    answer = browser.post(f"{case.page}steps/", form, headers={"Referer": case.page}, follow=True)
+    assert f"本次操作未保存。{case.secretary.person.name}于" in answer.text and "本人不再转出" in answer.text

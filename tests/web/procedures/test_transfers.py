@@ -125,7 +125,7 @@ def test_an_answer_to_a_letter_that_its_sender_has_undone_returns_to_the_page_an
     undo_step(step=step, because="开错了", by=acting(town.secretary))
     refused = receiver.post(address, form, headers={"Referer": page}, follow=True)
     assert refused.redirect_chain == [(page, 303)] and "这个环节已撤销" in refused.text
-    assert f"{town.secretary.person.name}在您打开后" in refused.text
+    assert f"本次操作未保存。{town.secretary.person.name}于" in refused.text
     assert find_branches(town.member.person) == [town.first]
 
 

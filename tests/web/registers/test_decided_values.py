@@ -21,6 +21,7 @@ from taizhang.domain.registers.models import Correction, Entry
 from taizhang.domain.registers.papers.catalogue import read_form
 from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.kernel.ids import uuid7
+from tests.domain.refusals import refused
 from tests.domain.registers.offices import Offices, acting, standing
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, word_file
@@ -95,6 +96,8 @@ def test_the_page_asks_for_a_reason_and_every_paper_keeps_the_voted_amount(town,
     assert tab.save({REASON: "漏了一个零"}).status_code == 303
     work.refresh_from_db()
     assert work.values["amount"] == "80000" and "更正：" not in show(browser, work)
+    with refused("registers.waiting"):
+        undo_step(step=standing(work, "voted"), because="点错", by=acting(town.secretary))
     assert "路灯" in read_to_do(browser_of(town.street_officer))
     approve(work, town.street_officer)
     take(work, "posted", acting(town.secretary, hour=23))

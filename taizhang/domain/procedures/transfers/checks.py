@@ -87,7 +87,7 @@ def _find_second_letters(states: Sequence[EntryState]) -> dict[UUID, Refused]:
     return {
         letter.state.entry.pk: Refused(
             N_("This member already has a letter of transfer that is still valid."),
-            N_("Withdraw that letter first, or correct its destination."),
+            N_("Its sender must first withdraw that letter, or correct its destination."),
             code="registers.second-letter",
             field=letter.state.definition.fields[letter.shape.member].label,
         )

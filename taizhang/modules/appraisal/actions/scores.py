@@ -14,7 +14,7 @@ Every action locks the branch's row first. The scores themselves are calculated 
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -106,7 +106,10 @@ def give_marks(*, organization: Organization, period: Period, entry: MarksEntry,
     because = require_reason(entry.because, MARK_REASON)
     for person_id, number in entry.numbers.items():
         MemberMark.add(person_id=person_id, numerator=number, because=because, at=by.at, **common)
-    note(Note("member-scores.mark", organization, by, organization.pk, details={"count": len(entry.numbers)}))
+    # Colleagues may mark other members, or other measures, meanwhile.
+    marks = [uuid5(person_id, f"{entry.measure} {entry.period}") for person_id in entry.numbers]
+    details = {"count": len(marks)}
+    note(Note("member-scores.mark", organization, by, organization.pk, details=details, subjects=marks, rests_on=marks))
 
 
 def list_markable(organization: Organization, period: Period, score_round: ScoreRound | None, by: Actor) -> list[UUID]:

@@ -145,8 +145,9 @@ def correct_grade(*, line: AppraisalLine, grade: str, because: str, by: Actor) -
     because = require_reason(because, MARK_REASON)
     GradeCorrection.add(line=line, before=before, after=grade, because=because, by_name=by.name, at=by.at)
     _notify_members(appraisal, [line.person_id], Kind.GRADE_CORRECTED, by)
-    # Offices read the audit trail, so the entry names neither the member nor the grade.
-    note(Note("appraisals.correct", appraisal, by))
+    # Offices read the audit trail, so the entry names neither the member nor the grade. It rests on the member's row
+    # alone, because a colleague may correct another member's meanwhile.
+    note(Note("appraisals.correct", appraisal, by, subjects=[line.pk], rests_on=[line.pk]))
     return line
 
 

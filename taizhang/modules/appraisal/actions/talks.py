@@ -85,7 +85,7 @@ def seal_note(*, activity: Activity, person_id: UUID, text: str, by: Actor) -> T
     notes = activity.talk_notes.filter(person=person_id, author=by.person_id)
     if same := next((talk_note for talk_note in notes if reveal(talk_note.text) == text), None):
         return same
-    note(Note("talks.seal", activity, by))
+    note(Note("talks.seal", activity, by, rests_on=()))  # Everybody in a talk keeps their own notes.
     return activity.talk_notes.create(person_id=person_id, author_id=by.person_id, text=seal(text), written_at=by.at)
 
 
@@ -102,7 +102,7 @@ def open_note(*, talk_note: TalkNote, by: Actor) -> str:
 def erase_note(*, talk_note: TalkNote, by: Actor) -> None:
     """Delete a talk note at the request of its author or its subject. The record of the talk stays."""
     _require_reader(talk_note, by)
-    note(Note("talks.erase", talk_note.activity, by))
+    note(Note("talks.erase", talk_note.activity, by, rests_on=[talk_note.pk]))
     talk_note.delete()
 
 

@@ -189,7 +189,7 @@ def withdraw_payment(*, payment: Payment, by: Actor) -> None:
     lock_unwithdrawn(payment)
     mark_withdrawn(Payment.objects.filter(pk=payment.pk), by)
     report_booking(payment.organization_id, payment.booked_on or payment.paid_on)
-    note(Note("dues.unpay", payment.collection, by))
+    note(Note("dues.unpay", payment.collection, by, rests_on=[payment.pk]))  # Colleagues may withdraw other payments.
     after_balance_change([payment.person_id], by)
 
 

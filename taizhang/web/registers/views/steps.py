@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
+from taizhang.core.unseen import require_seen
 from taizhang.domain.records.actions.evidence import get_served_path
 from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.refusals import acknowledge_refusal
@@ -45,14 +46,14 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
     if step is None:
         raise Refused(N_("This step cannot be taken now."), N_("Open the entry again."), code="registers.step")
     state = conceal_decisions(request, load_states([entry], request.today))[0]
+    if step not in state.next_steps:
+        require_seen([entry.pk], request.by)  # If a colleague has moved the entry on, the form is of no more use.
     form = build_step_form(build_card(request, state), step, is_sent=True)
     if form.is_valid():
         saving = Saving(request, entry)
         try:
             taken = record_steps(entry=entry, steps=form.read_steps(), values=form.changes, by=request.by)
         except Refused as refused:
-            if request.knows_changes and step not in state.next_steps:
-                raise  # A colleague has taken the step, so its form is of no more use.
             form.show_refusal(refused)
         else:
             saving.announce(describe_outcome(request, entry, taken))

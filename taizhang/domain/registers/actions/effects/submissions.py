@@ -11,7 +11,7 @@ from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, find_de
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.turns.news import describe
-from taizhang.domain.registers.turns.notifications import notify_waiting, withdraw_waiting_notices
+from taizhang.domain.registers.turns.notifications import notify_undone, notify_waiting, withdraw_waiting_notices
 from taizhang.domain.reviews.actions.submit import submit
 from taizhang.domain.reviews.actions.transitions import apply_move
 from taizhang.domain.reviews.models import Submission
@@ -60,7 +60,7 @@ def decide(taken: StepTaken, move: Move, by: Actor, because: str = "") -> None:
 
 
 def remove_step(taken: StepTaken, because: str, by: Actor, *, is_returned: bool = False) -> None:
-    """Mark a step as removed, and withdraw any waiting proposals about it.
+    """Mark a step as removed, and withdraw any waiting proposals about it, whose authors are told.
 
     The row is kept, so that views of past days still show the step.
     """
@@ -73,6 +73,7 @@ def remove_step(taken: StepTaken, because: str, by: Actor, *, is_returned: bool 
     if taken.confirmed:
         for proposal in StepTaken.objects.proposals().filter(reopens=taken):
             withdraw_step(proposal, because, by)
+            notify_undone(proposal, by)
 
 
 def copy_step(taken: StepTaken, **columns: object) -> StepTaken:

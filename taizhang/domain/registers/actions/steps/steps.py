@@ -51,6 +51,7 @@ from taizhang.domain.registers.steps.offices import find_steps_beyond, is_record
 from taizhang.domain.registers.steps.returns import list_preparations, list_returnable
 from taizhang.domain.registers.steps.rules import (
     find_day_doubts,
+    refuse_while_proposed,
     require_day,
     require_no_gap,
     require_office,
@@ -278,12 +279,21 @@ def undo_step(*, step: StepTaken, because: str, by: Actor) -> StepTaken | None:
     closure = require_undoable(state, taken, by)
     because = require_reason(because, REGISTER_REASON)
     if by.person_id not in (None, taken.by_person_id) and _has_received(state, taken, by):
+        _refuse_proposed(state, taken)
         _send_back(state, taken, because, by)
         return None
     if closure and has_second_person(closure, by):
         return propose_revocation(state, closure, because, by)
+    _refuse_proposed(state, taken)
     undo_last_step(state, taken, because, by)
     return None
+
+
+def _refuse_proposed(state: EntryState, taken: StepTaken) -> None:
+    """Refuse to undo a step on which a waiting correction rests, because the corrected values would be lost."""
+    proposal = state.correction
+    if proposal and proposal.reopens_id == taken.pk and proposal.proposed_fields:
+        raise refuse_while_proposed(proposal)
 
 
 @action

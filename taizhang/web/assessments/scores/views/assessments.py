@@ -56,6 +56,7 @@ from taizhang.web.assessments.scores.lookups import (
     visible_assessments,
 )
 from taizhang.web.assessments.scores.pending import Pending, describe_pending, reads_duties
+from taizhang.web.assessments.scores.resubmissions import find_resubmission
 from taizhang.web.assessments.scores.shares import describe_full_grades
 from taizhang.web.assessments.scores.statistics import grade_distribution
 from taizhang.web.decisions import Act
@@ -251,7 +252,8 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
             "kind": labels.DEVIATIONS[override.kind],
             "state": _name_override_state(override, is_returned=override.pk in rejections),
             "rejection": rejections.get(override.pk),
-            "open": not override.rejected_at and not override.confirmed_at,
+            "open": (is_open := not override.rejected_at and not override.confirmed_at),
+            "resubmission": find_resubmission(override) if is_open else None,
             "mine": override.proposed_by_id == person_id,
         }
         for override in rows
