@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Max, Min, Q
+from django.db.models import F, Max, Min, Q, QuerySet
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
@@ -14,6 +14,7 @@ from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry
 from taizhang.domain.orgs.endings import REGISTRATIONS
 from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.kind_rules import OFFICE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Group, Membership, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Ending, Registration
@@ -41,8 +42,7 @@ def write_ending(person: Person, membership: Membership, on: date, ground: Endin
         watch(rows)
     undo_values = {
         "before": {column: getattr(membership, column) for column in ENDING_COLUMNS},
-        "posts": list(posts.values(*POST_COLUMNS)),
-        "groups": list(groups.values_list("pk", flat=True)),
+        **list_tenures(posts, groups),
         "memberships": list(later.values(*MEMBERSHIP_COLUMNS)),
         "person": _clear_outdated_items(person, on, ground),
     }
@@ -53,6 +53,14 @@ def write_ending(person: Person, membership: Membership, on: date, ground: Endin
     columns = {**NO_ENDING, "ends_on": on - ONE_DAY, "ending": ground.value, "ended_with": undo_values}
     Membership.objects.filter(pk=membership.pk).update(**columns)
     membership.refresh_from_db()
+
+
+def list_tenures(posts: QuerySet[Post], groups: QuerySet[Group]) -> dict[str, Any]:
+    """List the posts and the led groups that a member is about to lose, for `Membership.ended_with`."""
+    return {
+        "posts": list(posts.values(*POST_COLUMNS, elected_on=F("organization__elected_on"))),
+        "groups": list(groups.values_list("pk", flat=True)),
+    }
 
 
 def _clear_outdated_items(person: Person, on: date, ground: Ending) -> dict[str, Any]:
@@ -133,14 +141,26 @@ def _restore_post(person: Person, row: dict[str, Any], on: date, by: Actor) -> b
 def _find_limits(row: dict[str, Any], first: date) -> list[date | None]:
     """Return the dates beyond which the post saved in `row` cannot be restored. A None means no limit.
 
-    They are the organisation's last day and, for a secretary, the day before a successor took over.
+    They are the organisation's last day, the day before a new election and, for a secretary, the day before a successor
+    took over.
     """
-    limits = [find_last_day(row["organization_id"])]
+    limits = [find_last_day(row["organization_id"]), _find_end_of_term(row)]
     if row["kind"] == PostKind.SECRETARY:
         secretaries = Post.objects.filter(organization=row["organization_id"], kind=PostKind.SECRETARY)
         successor = secretaries.between(first, date.max).aggregate(since=Min("starts_on"))["since"]
         limits.append(successor and successor - ONE_DAY)
     return limits
+
+
+def _find_end_of_term(row: dict[str, Any]) -> date | None:
+    """Return the day before an election that has replaced the committee since the post in `row` was saved, or None."""
+    if row["kind"] in OFFICE_POSTS or "elected_on" not in row:
+        return None
+    elected_on: date | None = Organization.objects.values_list("elected_on", flat=True).get(pk=row["organization_id"])
+    if elected_on is None or elected_on.isoformat() == row["elected_on"]:
+        return None
+    # An earlier day is that of the election which gave the post, and has merely been entered or corrected.
+    return elected_on - ONE_DAY if elected_on.isoformat() > row["starts_on"] else None
 
 
 def find_last_day(organization_id: UUID) -> date | None:

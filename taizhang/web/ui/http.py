@@ -17,11 +17,13 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from django.contrib import messages
 from django.core.cache import cache
 from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseRedirect, JsonResponse, QueryDict
 from django.shortcuts import render
+from django.urls import Resolver404, resolve
 from django.utils.http import content_disposition_header, url_has_allowed_host_and_scheme
 from django.utils.translation import gettext
 
@@ -51,6 +53,7 @@ NUMBER = re.compile(r"[\dXx\s()+./-]*")
 UNPROCESSABLE = 422
 SAFE = ("GET", "HEAD")
 CHUNK = 64 * 1024  # bytes
+VIEWS_WITHOUT_GET: set[Callable[..., object]] = set()  # The `page` decorator fills this.
 
 
 def see_other(address: str) -> HttpResponse:
@@ -226,10 +229,20 @@ def redirect_back(request: HttpRequest, otherwise: str = "/") -> HttpResponse:
 
 
 def find_origin(request: HttpRequest, otherwise: str = "/") -> str:
-    """Return the URL of the page that the form was on, or `otherwise` if it is missing or on another site."""
+    """Return the URL of the page that the form was on, or `otherwise` if the user cannot be sent there.
+
+    That is so if it is missing or on another site, or if the page was itself the answer to a form, such as a preview.
+    """
     came_from = request.POST.get(CAME_FROM) or request.headers.get("Referer", "")
     is_own_page = url_has_allowed_host_and_scheme(came_from, {request.get_host()}, require_https=request.is_secure())
-    return came_from if is_own_page else otherwise
+    return came_from if is_own_page and not _only_takes_forms(came_from) else otherwise
+
+
+def _only_takes_forms(address: str) -> bool:
+    try:
+        return resolve(urlsplit(address).path).func in VIEWS_WITHOUT_GET
+    except Resolver404:
+        return False
 
 
 def wants_json(request: HttpRequest) -> bool:

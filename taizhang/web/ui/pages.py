@@ -55,7 +55,7 @@ from taizhang.domain.orgs.models.placement import PlacementQuerySet
 from taizhang.domain.orgs.past_places import choose_nearest, ended_before
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui import clock, navigation
-from taizhang.web.ui.http import clean_input, forbidden_response, is_htmx, refusal_response
+from taizhang.web.ui.http import VIEWS_WITHOUT_GET, clean_input, forbidden_response, is_htmx, refusal_response
 from taizhang.web.ui.onward import lead_onward
 from taizhang.web.ui.page_request import PageRequest as PageRequest  # Re-exported for the views.
 from taizhang.web.ui.page_views import get_view_query
@@ -186,6 +186,8 @@ def page[**P](
                 limit_caching(request, response)
             return response
 
+        if "GET" not in methods:
+            VIEWS_WITHOUT_GET.add(respond)
         return respond
 
     return decorate

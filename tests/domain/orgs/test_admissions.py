@@ -7,13 +7,18 @@ import pytest
 
 from taizhang.domain.imports.rosters.row_checks import check_row
 from taizhang.domain.orgs.actions.admissions import undo_membership_change
+from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.memberships import transfer_member
+from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.people import update_person
-from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.actions.posts import appoint_person
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Group, Membership
 from taizhang.kernel.errors import Refused
 from tests.support.factories.orgs import DAY, SEED, branch, person
 
 pytestmark = pytest.mark.django_db
+MARCH = date(2018, 3, 2)
 APRIL = date(2018, 4, 2)
 MAY = date(2018, 5, 2)
 
@@ -46,3 +51,19 @@ def test_only_the_last_change_is_undone():
     assert list(Membership.objects.filter(person=moving).values_list("organization", "ends_on")) == [(home.pk, None)]
 
     assert list(staying.memberships.values_list("organization", "starts_on", "ends_on")) == [(second.pk, MAY, None)]
+
+
+@pytest.mark.parametrize(("elected_on", "last_day"), [(date(2017, 6, 1), None), (MAY, date(2018, 5, 1))])
+def test_an_undone_transfer_gives_back_a_group_and_a_post_until_the_next_election(elected_on, last_day):
+    home = branch()
+    moving = person(home)
+    post = appoint_person(person=moving, organization=home, kind=PostKind.SECRETARY, starts_on=MARCH, by=SEED)
+    group = create_group(organization=home, name="一组", starts_on=MARCH, by=SEED)
+    Group.objects.update(leader=moving)
+    transfer_member(person=moving, to=branch(), on=APRIL, because="调动", by=SEED)
+    update_description(organization=home, facts={"elected_on": elected_on}, by=SEED)
+
+    undo_membership_change(person=moving, on=APRIL, because="填错", by=SEED)
+
+    assert list(moving.posts.values_list("pk", "ends_on")) == [(post.pk, last_day)]
+    assert Group.objects.get(leader=moving) == group

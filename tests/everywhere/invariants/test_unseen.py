@@ -127,6 +127,9 @@ def test_a_refusal_for_a_new_state_also_names_the_colleague_and_marks_the_input_
     refused = office.post(f"{page}return/", form, headers={"Referer": "/inbox/"}, follow=True)
     assert cast.secretary.person.name in read_messages(refused)
     assert html.fromstring(refused.text).xpath("//@data-typed-for") == [f"{page}return/ because"]
+    # The form's page was itself the answer to a form, so that its address cannot be opened.
+    refused = office.post(f"{page}return/", form, headers={"Referer": f"{page}return/"}, follow=True)
+    assert refused.status_code == 200 and REASON in read_messages(refused)
 
 
 def test_a_batch_skips_and_names_the_revised_record_although_a_colleague_approved_another(cast):

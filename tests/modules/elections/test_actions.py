@@ -16,6 +16,7 @@ from taizhang.domain.ballots.actions.voting import vote_by_code
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.actions.admissions import undo_membership_change
 from taizhang.domain.orgs.actions.memberships import end_membership, exempt_person, transfer_member
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.posts import appoint_person
@@ -243,8 +244,13 @@ def test_who_leaves_meanwhile_neither_takes_up_a_post_nor_gets_one_back(town):
     held.do(confirmation.confirm_election, by=officer)
     assert {post.person_id for post in Post.objects.on(officer.on).filter(organization=town.first)} == {second, third}
     move(town.secretary.person_id)
-    with refused("elections.predecessor-left"):
+    with pytest.raises(Refused, match=f"have left since.*/people/{town.secretary.person_id}/"):
         held.do(confirmation.revoke_confirmation, because="点错了", by=officer)
+
+    # The election has ended her post, and not the transfer of the same day.
+    undo_membership_change(person=town.secretary.person, on=officer.on, because="误录", by=officer)
+    assert {post.person_id for post in Post.objects.on(officer.on).filter(organization=town.first)} == {second, third}
+    held.do(confirmation.revoke_confirmation, because="点错了", by=officer)
 
 
 def test_a_community_is_elected_by_the_members_of_all_its_branches(town):

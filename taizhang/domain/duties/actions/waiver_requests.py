@@ -6,6 +6,7 @@ from uuid import UUID
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import WAIVER_REASON, require_reason
+from taizhang.core.unseen import require_seen
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.judgements import end_judgements
@@ -64,6 +65,7 @@ def _lock_requests(duty_ids: Collection[UUID], by: Actor) -> list[Judgement]:
     lock_duties(duty_ids)
     requests = list(find_open_requests(by.on).filter(duty__in=duty_ids).select_related("duty"))
     if not requests:
+        require_seen(duty_ids, by)
         raise Refused(
             N_("No waiver that awaits review is selected."),
             N_("Open the page again. It may be out of date."),

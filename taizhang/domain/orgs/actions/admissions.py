@@ -82,7 +82,7 @@ def _resume_membership(person: Person, ended: Membership, begun: Membership | No
         restore_posts(person, ended, by)
     elif not ended.ending:
         # The change was a confirmation or a transfer, and only a transfer ends posts.
-        Membership.objects.filter(pk=ended.pk).update(ends_on=None)
+        Membership.objects.filter(pk=ended.pk).update(ends_on=None, ended_with=None)
         if begun.organization_id != ended.organization_id:
             restore_posts(person, ended, by)
 

@@ -20,7 +20,7 @@ from taizhang.core.doubts import report_doubts
 from taizhang.core.reasons import require_reason
 from taizhang.domain.orgs.actions.admissions import undo_membership_change
 from taizhang.domain.orgs.actions.people import check_accepts_members
-from taizhang.domain.orgs.consequences import ENDING_COLUMNS, NO_ENDING, write_ending
+from taizhang.domain.orgs.consequences import ENDING_COLUMNS, NO_ENDING, list_tenures, write_ending
 from taizhang.domain.orgs.doubts import find_exemption_doubts, find_person_doubts
 from taizhang.domain.orgs.endings import FINAL_ENDINGS, Departure, deceased_error, ended_error, read_departure
 from taizhang.domain.orgs.fields import ONE_DAY, require_foreseeable, require_near, require_past
@@ -49,8 +49,12 @@ def transfer_member(*, person: Person, to: Organization, on: date, because: str,
         )
     check_accepts_members(to, list(Placement.objects.filter(organization=to).order_by("starts_on")), on)
     [moved] = move_members([current], to, on, because)
-    end_dated_rows(Post.objects.filter(person=person, organization_id=current.organization_id), on)
-    Group.objects.filter(leader=person, organization_id=current.organization_id).update(leader=None)
+    posts = Post.objects.filter(person=person, organization_id=current.organization_id).exclude(ends_on__lt=on)
+    groups = Group.objects.filter(leader=person, organization_id=current.organization_id)
+    # An undoing restores these, and not a post that something else ended on the same day.
+    Membership.objects.filter(pk=current.pk, starts_on__lt=on).update(ended_with=list_tenures(posts, groups))
+    end_dated_rows(posts, on)
+    groups.update(leader=None)
     _note("people.transfer", person, by, to.pk, on=on, because=because, left=str(current.organization_id))
     tenures_ended.send(sender=Membership, people=[person.pk], by=by)
     return moved

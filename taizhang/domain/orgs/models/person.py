@@ -141,7 +141,7 @@ class Membership(DatedModel):
     because = models.CharField(max_length=200, blank=True)
     # Empty while the membership lasts, and if a transfer or a confirmation continues it.
     ending = models.CharField(max_length=12, choices=Ending.choices, blank=True, default="", db_default="")
-    # The posts, groups and later memberships that the ending removed, so that undoing it can restore them.
+    # The posts, groups and later memberships that an ending or a transfer removed, so that an undoing can restore them.
     ended_with = models.JSONField(null=True, blank=True, encoder=DjangoJSONEncoder)
     # Set if a former member, such as a suspended one, has since died or left the Party.
     later_ending = models.CharField(max_length=12, choices=Ending.choices, blank=True, default="", db_default="")

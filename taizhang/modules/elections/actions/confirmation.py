@@ -56,7 +56,7 @@ from taizhang.domain.records.models import Activity, Evidence, Presence
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.domain.reviews.models import Submission
 from taizhang.domain.reviews.rules import check_reason
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, name_with_address
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.recurrence.occurrence import Every
 from taizhang.kernel.workflow import Move, State
@@ -346,11 +346,12 @@ def _require_predecessors(election: Election, confirmed_on: date, today: date) -
     """Refuse to revoke an election's confirmation if a previous holder of a post has left the organisation since."""
     people = [UUID(key) for key, _kind in election.predecessors]
     before, now = (find_non_members(election.organization_id, people, day) for day in (confirmed_on - ONE_DAY, today))
-    if set(now) - set(before):
+    if left := Person.objects.filter(pk__in=set(now) - set(before)).order_by("sort_key"):
         raise Refused(
-            N_("Somebody who held a post before has left since, and cannot get it back."),
-            N_("Change the posts and the day of the last election on the organisation's page."),
+            N_("Former holders of posts have left since, and cannot get them back: {names}."),
+            N_("Undo their leaving first, or change the posts and the day of the election on the organisation's page."),
             code="elections.predecessor-left",
+            names=[name_with_address(person.name, f"/people/{person.pk}/") for person in left],
         )
 
 
