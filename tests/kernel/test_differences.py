@@ -17,6 +17,12 @@ def test_two_changes_of_one_passage_are_two_edits_with_whole_numbers():
     assert edits[0].after == "…部开展主题党日，完成率为94.5%。建中街街道审核较慢，…"
 
 
+def test_a_name_in_a_list_is_replaced_whole():
+    names = "王小禾（到会）、李小川（到会）、周建华（请假）、王师傅（到会）"
+    edits = list_edits(names, names.replace("李小川", "李小山").replace("王师傅", "王建国"))
+    assert [edit.added for edit in edits] == ["李小山（到会）、", "王建国（到会）"]
+
+
 def test_an_added_or_removed_sentence_strikes_out_nothing_else():
     longer = TEXT.replace("。建", "。马寨镇已全部完成。建")
     assert [(edit.removed, edit.added) for edit in list_edits(TEXT, longer)] == [("", "马寨镇已全部完成。")]

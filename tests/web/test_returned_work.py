@@ -253,7 +253,7 @@ def test_a_returned_correction_of_a_log_row_can_be_sent_again_as_it_was_typed(to
     assert LogRow.objects.waiting().get().values == {"words": "十四户"}
 
 
-def test_an_election_and_its_record_are_one_line_and_a_batch_tells_an_earlier_return(town):
+def test_an_election_and_its_record_are_one_line_and_a_batch_leads_to_the_election(town):
     work = kinds.election(town)
     work.submit()
     work.send_back(because=BECAUSE, by=actor(town.street_officer))
@@ -265,4 +265,4 @@ def test_an_election_and_its_record_are_one_line_and_a_batch_tells_an_earlier_re
     office = browser_of(town.street_officer)
     titles = [line.text for line in open_page(office, "/inbox/").find_class("tz-item-title")]
     assert len([title for title in titles if "换届选举" in title]) == 1
-    assert BECAUSE in open_page(office, f"/reviews/approvals/?id={record.submission_id}").text_content()
+    assert open_page(office, f"/reviews/approvals/?id={record.submission_id}").xpath(f"//a[@href='{work.address}']")

@@ -12,7 +12,7 @@ class RecordsConfig(AppConfig):
 
     def provide_receivers(self) -> None:
         """Connect the signal receivers, and declare what earlier versions left behind."""
-        from taizhang.domain.records import leftovers, receivers  # noqa: F401
+        from taizhang.domain.records import dependants, receivers  # noqa: F401
 
     def provide_import_kinds(self) -> None:
         """Register the import of meetings."""

@@ -11,4 +11,4 @@ class SecondLooksConfig(AppConfig):
 
     def provide_receivers(self) -> None:
         """Declare what earlier versions left behind."""
-        from taizhang.domain.second_looks import leftovers  # noqa: F401
+        from taizhang.domain.second_looks import dependants  # noqa: F401

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 CONTEXT = 12  # The number of unchanged characters that are shown on each side of a change.
 SHORT = 20  # A value of this length, such as a place or a day, is easier to read whole.
+SENTENCE_MARKS = tuple("，。：！？")  # A clause that ends otherwise may be an item of a list.
 # A clause ends with its punctuation. A point or comma ends one only before a space, so that 1,000.5 stays whole.
 _CLAUSE = re.compile(r".+?(?:[，。；：！？、\n]|[.,;:!?] |\Z)", re.DOTALL)
 # Numbers and Latin words are compared whole, and other characters one by one.
@@ -59,8 +60,7 @@ def _find_changes(before: str, after: str) -> Iterator[tuple[int, int, str]]:
     position = 0
     for old, new in _pair_clauses(_CLAUSE.findall(before), _CLAUSE.findall(after)):
         if old != new:
-            head = _measure_common(_WORD.findall(old), _WORD.findall(new))
-            foot = _measure_common(_WORD.findall(old[head:])[::-1], _WORD.findall(new[head:])[::-1])
+            head, foot = _measure_unchanged_ends(old, new)
             yield position + head, position + len(old) - foot, new[head : len(new) - foot]
         position += len(old)
 
@@ -72,6 +72,17 @@ def _pair_clauses(old: Sequence[str], new: Sequence[str]) -> Iterator[tuple[str,
             yield from zip(old[start:end], new[new_start:new_end], strict=True)
         else:
             yield "".join(old[start:end]), "".join(new[new_start:new_end])
+
+
+def _measure_unchanged_ends(old: str, new: str) -> tuple[int, int]:
+    """Return the lengths of the beginning and of the end that a changed clause has kept.
+
+    An item of a list, such as a name, is replaced whole, because a part of it would mean nothing.
+    """
+    if max(len(old), len(new)) <= SHORT and not old.endswith(SENTENCE_MARKS):
+        return 0, 0
+    head = _measure_common(_WORD.findall(old), _WORD.findall(new))
+    return head, _measure_common(_WORD.findall(old[head:])[::-1], _WORD.findall(new[head:])[::-1])
 
 
 def _measure_common(words: Sequence[str], others: Sequence[str]) -> int:

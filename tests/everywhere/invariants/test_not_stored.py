@@ -39,6 +39,7 @@ WITHOUT_MARKER = {
     "They use the words in another sense.": (
         *("Nothing is stored about you under", "no more dues are collected", "The round is deleted"),
         *("contradict the new version", "What is not kept", "enters a marker for what this page"),
+        *("If you go on, these grades are cleared", "Only an import that was undone required these duties"),
     ),
     "It is a rule against asking twice.": ("Data is not collected a second time",),
 }

@@ -103,7 +103,8 @@ def test_sheets_are_typed_by_the_roll_and_the_branch_sees_only_who_took_part(tow
     assert len(browser_of(town.secretary).get(f"/api/v1/exams/{exam.pk}/roll?counted=true").json()["items"]) == 8
     roll = browser_of(town.secretary).get(f"/api/v1/exams/{exam.pk}/roll?state=done").json()["items"]
     assert [set(line) for line in roll] == [{"person", "organization", "state"}] * 2
-    assert [entry.details for entry in AuditEntry.objects.filter(verb="exams.enter_sheets")] == [{"count": 1}] * 2
+    entries = AuditEntry.objects.filter(verb="exams.enter_sheets")
+    assert [entry.details | {"subjects_sha256": ""} for entry in entries] == [{"count": 1, "subjects_sha256": ""}] * 2
     for person in (member, recorder):
         read(town.secretary, at("sheet_removal", exam, "HJ1"), {"person": person})
     assert Sitting.objects.get().person_id == town.recorder.person_id

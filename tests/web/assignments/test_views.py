@@ -66,7 +66,7 @@ def test_from_the_form_to_the_archive_of_the_answers(town, django_assert_max_num
     left_open = read_form(office.get(f"/duties/{duty.pk}/"), returning)
     branch.post(f"/duties/{duty.pk}/answer/withdrawal/")
     branch.post(f"/duties/{duty.pk}/answer/", {"upload": upload("案例.txt", "楼院服务队，已缩写")})
-    assert "作了修改" in office.post(returning, left_open | {"because": "超过一千字"}, follow=True).text
+    assert "本次操作未保存" in office.post(returning, left_open | {"because": "超过一千字"}, follow=True).text
     assert "超过一千字" not in branch.get("/inbox/").text
     office.post(returning, read_form(office.get(f"/duties/{duty.pk}/"), returning) | {"because": "超过一千字"})
     assert "超过一千字" in branch.get("/inbox/").text

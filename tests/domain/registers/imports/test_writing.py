@@ -67,7 +67,7 @@ def test_an_import_with_steps_months_and_missing_rows_can_be_undone_until_a_step
     assert stored() == before
 
     step_taken(Entry.objects.get(name="东井"), "tested")
-    with pytest.raises(Refused, match="later entries build on it"):
+    with pytest.raises(Refused, match="have since worked on its rows"):
         undo_import(run=first, by=SEED)
 
 
