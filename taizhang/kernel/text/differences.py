@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 CONTEXT = 12  # The number of unchanged characters that are shown on each side of a change.
 SHORT = 20  # A value of this length, such as a place or a day, is easier to read whole.
-SENTENCE_MARKS = tuple("，。：！？")  # A clause that ends otherwise may be an item of a list.
+_PROSE = re.compile(r"[，。！？]|[.!?](?: |$)")  # A text without these marks is a list or a title.
 # A clause ends with its punctuation. A point or comma ends one only before a space, so that 1,000.5 stays whole.
 _CLAUSE = re.compile(r".+?(?:[，。；：！？、\n]|[.,;:!?] |\Z)", re.DOTALL)
 # Numbers and Latin words are compared whole, and other characters one by one.
@@ -58,9 +58,11 @@ def list_edits(before: str, after: str) -> list[Edit]:
 def _find_changes(before: str, after: str) -> Iterator[tuple[int, int, str]]:
     """Yield the start and end of each replaced part of `before`, and what replaces it."""
     position = 0
+    is_prose = _PROSE.search(before)
     for old, new in _pair_clauses(_CLAUSE.findall(before), _CLAUSE.findall(after)):
         if old != new:
-            head, foot = _measure_unchanged_ends(old, new)
+            # An item of a list, such as a name, is replaced whole, because a part of it would mean nothing.
+            head, foot = _measure_unchanged_ends(old, new) if is_prose else (0, 0)
             yield position + head, position + len(old) - foot, new[head : len(new) - foot]
         position += len(old)
 
@@ -75,12 +77,7 @@ def _pair_clauses(old: Sequence[str], new: Sequence[str]) -> Iterator[tuple[str,
 
 
 def _measure_unchanged_ends(old: str, new: str) -> tuple[int, int]:
-    """Return the lengths of the beginning and of the end that a changed clause has kept.
-
-    An item of a list, such as a name, is replaced whole, because a part of it would mean nothing.
-    """
-    if max(len(old), len(new)) <= SHORT and not old.endswith(SENTENCE_MARKS):
-        return 0, 0
+    """Return the lengths of the beginning and of the end that a changed clause has kept."""
     head = _measure_common(_WORD.findall(old), _WORD.findall(new))
     return head, _measure_common(_WORD.findall(old[head:])[::-1], _WORD.findall(new[head:])[::-1])
 
