@@ -13,7 +13,7 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import starmap
-from typing import Self
+from typing import Any, Self
 from uuid import UUID
 
 from django.db import connection
@@ -299,7 +299,7 @@ def _split_approvable(submission_ids: Iterable[UUID], by: Actor) -> tuple[list[U
     possible = []
     authority = Authority(by, Permission.RECORDS_REVIEW)
     is_part = Exists(Activity.objects.filter(is_part_of_matter(by.on), submission=OuterRef("pk")))
-    submissions = Submission.objects.filter(pk__in=list(submission_ids)).annotate(is_part=is_part)
+    submissions: Iterable[Any] = Submission.objects.filter(pk__in=list(submission_ids)).annotate(is_part=is_part)
     parts = find_parts_of_matters([submission.pk for submission in submissions if submission.is_part], by)
     skipped = list(starmap(Skipped, parts.items()))
     for submission in submissions:

@@ -67,10 +67,11 @@ def select_remittances(decider: Decider) -> QuerySet[Any, Any]:
 def select_left_over(decider: Decider) -> QuerySet[Any, Any]:
     """Select the placements of the merged or closed organisations whose dues `decider` can take over."""
     committees = Placement.objects.on(decider.on).filter(organization=decider.office_id, kind__in=REVIEWING)
-    left_over: QuerySet[Any, Any] = find_left_over(decider.path, decider.on, is_district=decider.is_district)
-    senders = left_over.filter(Exists(committees))
+    senders = find_left_over(decider.path, decider.on, is_district=decider.is_district).filter(Exists(committees))
     office_code = Subquery(committees.values("organization__code"))
-    return senders.annotate(since=Cast(F("ends_on") + ONE_DAY, DateTimeField()), office_code=office_code)
+    since = Cast(F("ends_on") + ONE_DAY, DateTimeField())
+    rows: QuerySet[Any, Any] = senders.annotate(since=since, office_code=office_code)
+    return rows
 
 
 def select_reliefs(decider: Decider) -> QuerySet[Any, Any]:
