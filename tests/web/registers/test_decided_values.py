@@ -97,7 +97,7 @@ def test_the_page_asks_for_a_reason_and_every_paper_keeps_the_voted_amount(town,
     work.refresh_from_db()
     assert work.values["amount"] == "80000" and "更正：" not in show(browser, work)
     with refused("registers.waiting"):
-        undo_step(step=standing(work, "voted"), because="点错", by=acting(town.secretary))
+        undo_step(step=standing(work, "voted"), because="点错", by=SEED)
     assert "路灯" in read_to_do(browser_of(town.street_officer))
     approve(work, town.street_officer)
     take(work, "posted", acting(town.secretary, hour=23))

@@ -52,9 +52,11 @@ def transfer_member(*, person: Person, to: Organization, on: date, because: str,
     posts = Post.objects.filter(person=person, organization_id=current.organization_id).exclude(ends_on__lt=on)
     groups = Group.objects.filter(leader=person, organization_id=current.organization_id)
     # An undoing restores these, and not a post that something else ended on the same day.
-    Membership.objects.filter(pk=current.pk, starts_on__lt=on).update(ended_with=list_tenures(posts, groups))
-    end_dated_rows(posts, on)
-    groups.update(leader=None)
+    tenures = list_tenures(posts, groups)
+    Membership.objects.filter(pk=current.pk, starts_on__lt=on).update(ended_with=tenures)
+    if any(tenures.values()):
+        end_dated_rows(posts, on)
+        groups.update(leader=None)
     _note("people.transfer", person, by, to.pk, on=on, because=because, left=str(current.organization_id))
     tenures_ended.send(sender=Membership, people=[person.pk], by=by)
     return moved

@@ -279,20 +279,25 @@ def undo_step(*, step: StepTaken, because: str, by: Actor) -> StepTaken | None:
     closure = require_undoable(state, taken, by)
     because = require_reason(because, REGISTER_REASON)
     if by.person_id not in (None, taken.by_person_id) and _has_received(state, taken, by):
-        _refuse_proposed(state, taken)
+        _refuse_proposed(state, taken, by)
         _send_back(state, taken, because, by)
         return None
     if closure and has_second_person(closure, by):
         return propose_revocation(state, closure, because, by)
-    _refuse_proposed(state, taken)
+    _refuse_proposed(state, taken, by)
     undo_last_step(state, taken, because, by)
     return None
 
 
-def _refuse_proposed(state: EntryState, taken: StepTaken) -> None:
-    """Refuse to undo a step on which a waiting correction rests, because the corrected values would be lost."""
+def _refuse_proposed(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    """Refuse to undo a step on which a colleague's waiting correction rests, because its values would be lost.
+
+    The author of the correction may undo the step, so as to vote again instead.
+    """
     proposal = state.correction
-    if proposal and proposal.reopens_id == taken.pk and proposal.proposed_fields:
+    if proposal is None or proposal.by_person_id == by.person_id:
+        return
+    if proposal.reopens_id == taken.pk and proposal.proposed_fields:
         raise refuse_while_proposed(proposal)
 
 
