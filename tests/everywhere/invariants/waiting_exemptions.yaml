@@ -22,7 +22,7 @@ not under done:
   Only notices of earlier versions ask for it: >
     records.decide_entry_days
 without a revision:
-  The matter is fixed once it waits, and can only be withdrawn and made anew under another ID: >
+  The matter is fixed once it waits, and can only be withdrawn and made again under another ID: >
     assessments.answer_and_excuse assessments.answer_objection assessments.confirm_override assessments.reject_override
     cases.answer_case cases.close_case cases.forward_case cases.request_help dues.decide_relief dues.decide_remittance
     experts.assign_expert experts.diagnose inspections.answer_letter inspections.confirm_receipt
