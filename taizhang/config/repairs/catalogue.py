@@ -16,6 +16,7 @@ from taizhang.domain.procedures.admission.actions.links import link_stored_appli
 from taizhang.domain.records.actions.doubts import mark_unshown_records
 from taizhang.domain.records.actions.unissuing import delete_kept_duties, delete_uncovered_duties
 from taizhang.domain.second_looks.actions.leftovers import note_kept_corrections
+from taizhang.modules.appraisal.actions.leftovers import note_contradicted_grades
 from taizhang.modules.dues.actions.records import update_stale_records
 
 # Earlier versions noted no pending repairs, so one of their upgrades may have stopped before any of these.
@@ -31,6 +32,7 @@ REPAIRS = (
     Repair("duties of undone imports", delete_uncovered_duties, before=FORMAT_26),
     Repair("kept duties of undone imports", delete_kept_duties, before=FORMAT_26),
     Repair("corrections of revoked verdicts", note_kept_corrections, before=FORMAT_26),
+    Repair("contradicted grades", note_contradicted_grades, before=FORMAT_26),
     Repair("sums of dues", update_stale_records, before=FORMAT_26),
     Repair("baseless vetoes", lift_stored_vetoes, before=FORMAT_26),
     Repair("outdated results", update_outdated_marks, before=FORMAT_26),

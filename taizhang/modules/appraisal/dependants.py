@@ -7,12 +7,18 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.dependants import Ask, Basis, Dependant, Follow, Refuse, declare
+from taizhang.core.stored_faults import Leftover, declare_leftover
 from taizhang.domain.assessments.models import SchemeVersion, SchemeWithdrawal
 from taizhang.domain.orgs.names import name_organization
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_
 from taizhang.kernel.workflow import State
-from taizhang.modules.appraisal.attendance import find_contradicted_lines, has_lost_headcount
+from taizhang.modules.appraisal.attendance import (
+    CONTRADICTED_GRADES,
+    find_contradicted_grades,
+    find_contradicted_lines,
+    is_contradicted_now,
+)
 from taizhang.modules.appraisal.duty_results import update_appraisal_duties
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, AppraisalQuerySet, ScoreRound
 from taizhang.modules.appraisal.rules import can_appraise
@@ -39,11 +45,7 @@ def find_grades_of_other_gathering(among: Q) -> list[Appraisal]:
 
 def find_grades_of_other_attendees(among: Q) -> list[Appraisal]:
     """Find the announced grades that contradict the attendance which their record has just been given."""
-    return [
-        appraisal
-        for appraisal in _find_graded(among).select_related("activity")
-        if find_contradicted_lines(appraisal).filter(is_probationary=False).exists() or has_lost_headcount(appraisal)
-    ]
+    return [appraisal for appraisal in _find_graded(among).select_related("activity") if is_contradicted_now(appraisal)]
 
 
 def find_sheets_grading_absentees(among: Q) -> list[Appraisal]:
@@ -147,6 +149,15 @@ declare(
         address=_build_address,
         label=_name_with_branch,
         finds_only_faults=False,
+    )
+)
+declare_leftover(
+    Leftover(
+        code=CONTRADICTED_GRADES,
+        find=find_contradicted_grades,
+        fault=N_("The attendance changed after the grades were announced. Have the branch correct one of the two."),
+        address=_build_address,
+        label=_name_with_branch,
     )
 )
 declare(

@@ -516,6 +516,7 @@ internal:
   - access.sign_out_departed
   - access.update_account_for_ending
   - anomalies.detect_anomalies
+  - appraisal.note_contradicted_grades
   - appraisal.open_note
   - archives.download_archive
   - archives.finish_archive

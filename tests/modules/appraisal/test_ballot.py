@@ -63,7 +63,7 @@ def test_a_count_on_paper_needs_as_many(branches):
     assert [count(branches.sheet, papers) for papers in (4, 5)] == [TOO_FEW, ACCEPTED]
     branches.sheet.lines.filter(name="HJ1党员5").update(takes_part=False, grade="")
     branches.sheet.refresh_from_db()
-    assert count(branches.sheet, 4) == ACCEPTED  # of seven
+    assert count(branches.sheet, 4) == TOO_FEW  # The member was present, ticked or not.
 
 
 def test_ticking_only_three_of_those_present_does_not_let_three_votes_close_the_ballot(branches):
@@ -105,6 +105,13 @@ def test_a_member_who_was_absent_does_not_raise_the_number_of_votes_that_are_nee
     branches.sheet.activity.attendances.filter(person=absent).update(presence=Presence.ABSENT)
     vote(branches.sheet, open_phones(branches)[:4])
     assert close(branches) == ACCEPTED
+
+    branches.sheet.lines.filter(person=absent).update(takes_part=True, grade="qualified")  # appraised in writing
+    attendance = branches.sheet.activity.attendances.filter(person=absent)
+    attendance.update(presence=Presence.PRESENT)
+    assert attempt(sheets.announce_grades, appraisal=branches.sheet, by=SEED) == TOO_FEW
+    attendance.update(presence=Presence.ABSENT)
+    assert attempt(sheets.announce_grades, appraisal=branches.sheet, by=SEED) == ACCEPTED
 
 
 def test_the_office_still_finds_the_appraisal_of_a_merged_branch(branches):

@@ -6,12 +6,14 @@ from datetime import date
 import pytest
 
 from taizhang.core.doubts import collect_doubts
+from taizhang.core.stored_faults import find_unsolved, list_noted_keys
 from taizhang.domain.records.actions.corrections import accept_correction, request_correction
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, Headcount, RecordEntry
 from taizhang.domain.records.models import Activity, Presence
 from taizhang.modules.appraisal.actions import sheets
+from taizhang.modules.appraisal.actions.leftovers import note_contradicted_grades
 from taizhang.modules.appraisal.models import Appraisal
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets
 from tests.modules.attempts import ACCEPTED, attempt, local_time
@@ -21,6 +23,7 @@ from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.usefixtures("db", "demo_day")
 GRADED = "HJ1党员5"
+CONTRADICTED = "appraisal.contradicted"
 OTHER_ATTENDEES = "appraisal.other-attendees"
 OTHER_GATHERING = "appraisal.other-gathering"
 
@@ -117,3 +120,20 @@ def test_grades_whose_record_an_earlier_version_let_change_its_kind_are_a_stored
     with without_dependant(OTHER_GATHERING):
         assert revise(branches, institutions=("L05",)) == ACCEPTED
     assert list_stored_faults() == {OTHER_GATHERING: [branches.sheet]}
+
+
+def test_grades_whose_attendance_an_earlier_version_let_change_wait_until_one_of_the_two_is_corrected():
+    def list_waiting() -> list[Appraisal]:
+        note_contradicted_grades(by=SEED)
+        return [row for _kind, row in find_unsolved({CONTRADICTED: list_noted_keys(CONTRADICTED)})]
+
+    branches = with_open_sheets()
+    by = actor(branches.town.secretary)
+    sheets.announce_grades(appraisal=branches.sheet, by=by)
+    assert revise(branches, place="会议室") == ACCEPTED
+    assert list_waiting() == []
+    with without_dependant(OTHER_ATTENDEES):
+        assert revise(branches, absences=on_leave(branches, ABSENT, GRADED)) == ACCEPTED
+    assert list_waiting() == [branches.sheet]
+    sheets.correct_grade(line=branches.sheet.lines.get(name=GRADED), grade="basically", because="书面评议", by=by)
+    assert list_waiting() == []

@@ -30,6 +30,7 @@ from taizhang.modules.appraisal.models import (
     GradeCorrection,
 )
 from taizhang.modules.appraisal.rules import count_quota, is_appraisal, list_years
+from taizhang.modules.appraisal.turnout import require_turnout_to_announce
 
 OWN_PAGE = "/me/appraisal/"
 NOT_MEMBERS = ("suspended", "expelled")  # These people are on the roll but are not appraised.
@@ -106,6 +107,8 @@ def announce_grades(*, appraisal: Appraisal, by: Actor) -> Appraisal:
             N_("Close it or cancel it before you announce the grades."),
             code="appraisal.ballot-open",
         )
+    if appraisal.ballot:
+        require_turnout_to_announce(appraisal, appraisal.ballot)
     _require_complete(lines)
     count_quota(appraisal.activity, lines).require()
     appraisal.lines.exclude(pk__in=[line.pk for line in lines]).delete()

@@ -2,8 +2,6 @@
 
 from collections.abc import Iterable
 
-from django.db.models import Q
-
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.assessments.members import APPRAISAL_GRADES
@@ -12,12 +10,11 @@ from taizhang.domain.ballots.actions import holding
 from taizhang.domain.ballots.models import Ballot, BallotStage
 from taizhang.domain.ballots.rules import require_second_person
 from taizhang.domain.ballots.second_people import find_second_people
-from taizhang.domain.records.models import Presence, RollKind
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.voting.ballots import FEWEST_ANSWERS, BallotQuestion, Option, PaperCount
-from taizhang.kernel.voting.quorum import MORE_THAN_HALF
 from taizhang.modules.appraisal.actions.sheets import lock_sheet
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine
+from taizhang.modules.appraisal.turnout import require_turnout_to_close
 
 OPTIONS = tuple(Option(code, label.zh) for code, label in APPRAISAL_GRADES.items())
 
@@ -81,7 +78,7 @@ def count_papers(*, appraisal: Appraisal, count: PaperCount, by: Actor) -> None:
         ballot = holding.reopen_ballot(ballot=ballot, by=by)
     ballot = holding.enter_paper_count(ballot=ballot, count=count, by=by)
     if not queries.count_turnout(ballot).codes:
-        _require_most(ballot.returned, appraisal.lines.on_roll().filter(takes_part=True).count())
+        require_turnout_to_close(appraisal, ballot, ballot.returned)
         holding.close_ballot(ballot=ballot, by=by)
     note(Note("appraisals.count", appraisal, by))
 
@@ -93,7 +90,7 @@ def close_voting(*, appraisal: Appraisal, by: Actor) -> None:
     ballot = holding.lock_ballot(_find_ballot(appraisal), BallotStage.OPEN)
     # Checked first, so that the person who printed the codes is not told to wait for more votes.
     require_second_person(ballot, by.person_id)
-    _require_most(queries.count_turnout(ballot).online + ballot.returned, _count_voters(appraisal, ballot))
+    require_turnout_to_close(appraisal, ballot, queries.count_turnout(ballot).online + ballot.returned)
     holding.close_ballot(ballot=ballot, by=by)
     note(Note("appraisals.close-voting", appraisal, by))
 
@@ -106,29 +103,6 @@ def cancel_voting(*, appraisal: Appraisal, by: Actor) -> None:
     appraisal.ballot = None
     appraisal.save(update_fields=["ballot"])
     note(Note("appraisals.cancel-voting", appraisal, by))
-
-
-def _count_voters(appraisal: Appraisal, ballot: Ballot) -> int:
-    """Count the people entitled to vote in an appraisal's ballot, from which the minimum turnout follows.
-
-    Everybody present at the gathering counts, so that marking people as not taking part cannot lower the minimum.
-    """
-    present = appraisal.activity.attendances.filter(presence=Presence.PRESENT).values("person")
-    lines = appraisal.lines.on_roll().filter(Q(takes_part=True) | Q(person__in=present))
-    headcount = appraisal.activity.present if appraisal.activity.roll == RollKind.COUNTED else 0
-    return max(ballot.entitled or 0, lines.count(), headcount)
-
-
-def _require_most(cast: int, voters: int) -> None:
-    if not MORE_THAN_HALF.reached(cast, voters):
-        raise Refused(
-            N_("Only {cast} of the {voters} who take part have voted. The ballot closes with {least} votes or more."),
-            N_("Wait for the others, or cancel the ballot and hold it again with all who take part."),
-            code="appraisal.too-few-votes",
-            cast=cast,
-            voters=voters,
-            least=MORE_THAN_HALF.needed(voters),
-        )
 
 
 def _build_items(lines: Iterable[AppraisalLine]) -> list[BallotQuestion]:
