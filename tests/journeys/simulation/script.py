@@ -18,7 +18,7 @@ OF_PROCEDURES = (".admissions", ".transfers")  # modules of events
 OF_OUTCOMES = (".outcomes",)
 OF_MATTERS = (".matters",)
 OF_OVERLAPS = (".overlaps", ".results", ".round_trips")
-STORY_CHANCE = 0.6  # Each seed has so many of the stories.
+STORY_TURNS = (True, True, False)  # A story takes these turns, so two consecutive seeds have all stories.
 OFFICE_HOURS = range(8 * 60, 21 * 60)  # minutes of the day
 
 
@@ -58,7 +58,8 @@ def _draw_months(seed: int, months: int, kinds: list[str], stories: Sequence[str
     last = add_months(first, months) - ONE_DAY
     days = list(list_days(first, last))
     steps = {}
-    drawn = (*_draw_routine(days, random), *_draw_events(days, kinds, random), *_draw_stories(days, stories, random))
+    told = [story for number, story in enumerate(stories) if STORY_TURNS[(seed + number) % len(STORY_TURNS)]]
+    drawn = (*_draw_routine(days, random), *_draw_events(days, kinds, random), *_draw_stories(days, told, random))
     for day, name in drawn:
         free = [minute for minute in random.sample(OFFICE_HOURS, 20) if _write_moment(day, minute) not in steps]
         steps[_write_moment(day, free[0])] = name
@@ -135,9 +136,8 @@ def _draw_events(days: list[date], kinds: list[str], random: Random) -> Iterator
 
 def _draw_stories(days: list[date], stories: Sequence[str], random: Random) -> Iterator[tuple[date, str]]:
     for story in stories:
-        if random.random() < STORY_CHANCE:
-            first = random.choice(days)
-            yield from ((first + later, name) for later, name in plan_story(story))
+        first = random.choice(days)
+        yield from ((first + later, name) for later, name in plan_story(story))
 
 
 def _write_moment(day: date, minute: int) -> str:

@@ -21,16 +21,18 @@ ALL_LINES = slice(0, 10_000)
 
 
 @contextmanager
-def from_to_do_page(user: User, *subject: UUID, has_next_step: bool = False) -> Iterator[User]:
+def from_to_do_page(user: User, *subject: UUID, has_next_step: bool = False, beside: int = 0) -> Iterator[User]:
     """If the block's decision succeeds, its subject must have had one line before, and none afterwards.
 
     `subject` has the identifiers by which a line may name it. With `has_next_step`, another line may replace it.
+    `beside` counts the lines of other work on the same subject, which stay.
     """
     before = [line.what for line in list_lines(user, subject)]
     yield user
     after = [line.what for line in list_lines(user, subject)]
-    is_gone = not after or (has_next_step and after != before and len(after) == 1)
-    assert len(before) == 1 and is_gone, f"{user.account} had the lines {before} for {subject}, and now has {after}."
+    is_gone = len(after) == beside or (has_next_step and after != before and len(after) == 1)
+    lines = f"{user.account} had the lines {before} for {subject}, and now has {after}."
+    assert len(before) == beside + 1 and is_gone, lines
 
 
 def from_line_of_entry(district: District, user: User, entry_id: UUID) -> AbstractContextManager[User]:

@@ -5,7 +5,9 @@ from io import BytesIO
 from typing import Any
 
 import openpyxl
+from django.utils import timezone
 
+from taizhang.domain.imports.actions.undoing import can_undo
 from taizhang.domain.orgs.models import ImportRun, Membership, Placement
 from taizhang.kernel.errors import Refused
 from tests.journeys.simulation.district import LASTING_BRANCH, STREETS, TOP, District
@@ -27,7 +29,8 @@ def import_newcomer(district):
 
 @event(0)
 def undo_import(district):
-    run = district.choose(ImportRun.objects.filter(file_name="人员类别.csv", state="applied"))
+    runs = ImportRun.objects.filter(file_name="人员类别.csv").order_by("id")
+    run = district.choose([run for run in runs if can_undo(run, timezone.now())])
     district.office().send(f"imports/{run.pk}/undoing")
     remaining = set(Membership.objects.values_list("person", flat=True))
     for key in district.members.keys() - remaining:

@@ -110,7 +110,8 @@ def return_rectification(district):
 def accept_rectification(district):
     finding = district.choose(Finding.objects.filter(rectification__submission__state="submitted"))
     recheck_on = district.today + timedelta(days=30)
-    with from_to_do_page(district.office(), finding.pk) as user:
+    unnamed_records = Finding.objects.awaiting_records().filter(pk=finding.pk).count()
+    with from_to_do_page(district.office(), finding.pk, beside=unnamed_records) as user:
         findings.accept_rectification(finding=finding, recheck_on=recheck_on, by=user.by)
 
 
