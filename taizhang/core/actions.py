@@ -273,6 +273,8 @@ def _write_batch(notes: list[Note], head: tuple[int, str]) -> tuple[int, str]:
         entry.hash = hash_entry(entry, previous)
         previous = entry.hash
         entries.append(entry)
+        if note_.by.seen is not None:
+            note_.by.written.append(entry.number)
     insert_many(AuditEntry, entries)
     for entry, note_ in zip(entries, notes, strict=True):
         if note_.subjects:

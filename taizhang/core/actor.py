@@ -1,6 +1,6 @@
 """The `Actor`, which every action takes as its last argument: who acts, when, and through which channel."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
 from uuid import UUID
@@ -28,6 +28,8 @@ class Actor:
     channel: Channel = Channel.WEB
     key: str = ""  # The name of the API key, if an API client acts for the person.
     seen: int | None = None  # The number of the last audit entry when the person looked. See `unseen.py`.
+    # The numbers of the entries that this request has written since, if `seen` is given. Copies share the list.
+    written: list[int] = field(default_factory=list, compare=False, repr=False)
 
     @property
     def on(self) -> date:

@@ -1,8 +1,9 @@
-"""Refuse an action whose subject somebody else has changed since its actor saw it.
+"""Refuse an action whose subject has changed since its actor saw it.
 
 The number of the audit trail's last entry is the version of all data. A page or an API response tells that number, the
 next request returns it, and it becomes `Actor.seen`. When the action finishes, each of its notes names the rows that it
-rests on. If somebody else has left a later entry about one of them, the action is rolled back with `Unseen`.
+rests on. If another request has left a later entry about one of them, the action is rolled back with `Unseen`. That
+may be the same person's, because the older of two windows shows something else than is stored.
 
 `actions.py` applies this to every action, in the statement that locks the audit chain, so no race escapes it. An actor
 without `seen`, such as a job, is never refused.
@@ -15,17 +16,19 @@ from typing import Any
 from uuid import UUID
 
 from django.db import connection
+from django.db.models import QuerySet
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import uuid_array
 from taizhang.core.cache_states import LOOKS
+from taizhang.core.models import AuditEntry
 from taizhang.core.verification.audit_trail import Probe
 from taizhang.kernel.errors import N_, Refused
 
 UNSEEN = "actions.unseen"
 # These entries change nothing on which anybody decides.
 HARMLESS_VERBS = (*LOOKS, "accounts.namesakes", "accounts.renew", "archives.download")
-_IS_UNSEEN = "number > %s AND actor_id IS DISTINCT FROM %s AND verb NOT LIKE 'access.%%' AND verb <> ALL(%s)"
+_IS_UNSEEN = "number > %s AND number <> ALL(%s::bigint[]) AND verb NOT LIKE 'access.%%' AND verb <> ALL(%s)"
 _CHANGES = f"""
 SELECT subject_id FROM audit_auditentry WHERE subject_id = ANY(%s::uuid[]) AND {_IS_UNSEEN}
 UNION SELECT further.subject_id FROM audit_auditsubject further JOIN audit_auditentry ON number = further.entry_id
@@ -38,11 +41,11 @@ _describe: ContextVar[Describe | None] = ContextVar("who describes unseen change
 
 
 class Unseen(Refused):
-    """The refusal of an action that rests on the rows `keys`, of which somebody else has changed at least one."""
+    """The refusal of an action that rests on the rows `keys`, of which at least one has changed."""
 
     def __init__(self, keys: Collection[UUID], by: Actor) -> None:
         super().__init__(
-            N_("Somebody else changed this after you opened it, so nothing was saved."),
+            N_("This changed after you opened it, so nothing was saved."),
             N_("Look at it as it is now, and then decide again."),
             code=UNSEEN,
         )
@@ -51,12 +54,12 @@ class Unseen(Refused):
 
 
 def build_probe(keys: Collection[UUID], by: Actor) -> Probe:
-    """Build the condition that somebody else has changed one of the rows `keys` since the actor saw them."""
+    """Build the condition that one of the rows `keys` has changed since the actor saw them."""
     return Probe(f"EXISTS ({_CHANGES})", _list_parameters(keys, by))
 
 
 def find_unseen(keys: Collection[UUID], by: Actor) -> set[UUID]:
-    """Return those of the rows `keys` that somebody else has changed since the actor saw them.
+    """Return those of the rows `keys` that have changed since the actor saw them.
 
     An action on a batch calls this first, to skip these rows instead of being refused as a whole.
     """
@@ -66,15 +69,21 @@ def find_unseen(keys: Collection[UUID], by: Actor) -> set[UUID]:
         return {key for (key,) in cursor.execute(_CHANGES, _list_parameters(keys, by)).fetchall()}
 
 
+def select_unseen(key: UUID, by: Actor) -> QuerySet[AuditEntry]:
+    """Select the entries about the row `key` that the actor has not seen."""
+    later = AuditEntry.objects.involving(key).filter(number__gt=by.seen)
+    return later.exclude(number__in=by.written).exclude(verb__in=HARMLESS_VERBS)
+
+
 def require_seen(keys: Collection[UUID], by: Actor) -> None:
-    """Refuse if somebody else has changed one of the rows `keys`, for an action that finds nothing left to do."""
+    """Refuse if one of the rows `keys` has changed, for an action that finds nothing left to do."""
     if find_unseen(keys, by):
         raise Unseen(keys, by)
 
 
 @contextmanager
 def describe_unseen_with(describe: Describe) -> Iterator[None]:
-    """Let `describe` replace each refusal of the block by one that tells its reader what others have changed."""
+    """Let `describe` replace each refusal of the block by one that tells its reader what has changed."""
     token = _describe.set(describe)
     try:
         yield
@@ -83,7 +92,7 @@ def describe_unseen_with(describe: Describe) -> Iterator[None]:
 
 
 def describe_refusal(refusal: Refused) -> Refused:
-    """Return a refusal that also tells what others have changed, or `refusal` itself if there is nothing to tell."""
+    """Return a refusal that also tells what has changed, or `refusal` itself if there is nothing to tell."""
     describe = _describe.get()
     return describe(refusal) if describe and type(refusal) in (Refused, Unseen) else refusal
 
@@ -100,4 +109,4 @@ def describing_unseen() -> Iterator[None]:
 
 
 def _list_parameters(keys: Collection[UUID], by: Actor) -> list[Any]:
-    return [uuid_array(list(keys)), by.seen, by.person_id, list(HARMLESS_VERBS)] * 2
+    return [uuid_array(list(keys)), by.seen, by.written, list(HARMLESS_VERBS)] * 2

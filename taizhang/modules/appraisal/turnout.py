@@ -15,7 +15,8 @@ def require_turnout_to_close(appraisal: Appraisal, ballot: Ballot, cast: int) ->
     Everybody present at the gathering counts, so that marking people as not taking part cannot lower the minimum.
     """
     voters = max(ballot.entitled or 0, _count_attendees(appraisal, also=Q(takes_part=True)))
-    _require_most(cast, voters, N_("Wait for the others, or cancel the ballot and hold it again with all who take part."))
+    remedy = N_("Wait for the others, or cancel the ballot and hold it again with all who take part.")
+    _require_most(cast, voters, remedy)
 
 
 def require_turnout_to_announce(appraisal: Appraisal, ballot: Ballot) -> None:

@@ -1,4 +1,4 @@
-"""Tell a user whose form was refused what others have changed since they opened its page."""
+"""Tell a user whose form was refused what has changed since they opened its page."""
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
@@ -16,7 +16,7 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.language import join_sentences
 from taizhang.core.models import AuditEntry
-from taizhang.core.unseen import HARMLESS_VERBS, Unseen, describe_unseen_with, find_unseen
+from taizhang.core.unseen import Unseen, describe_unseen_with, find_unseen, select_unseen
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.text.differences import list_edits
@@ -117,8 +117,7 @@ def _list_events(request: PageRequest, key: UUID, by: Actor) -> Iterator[History
 
     A row without a history of its own, such as a session of a course, is told from that under which it was noted.
     """
-    later = AuditEntry.objects.involving(key).filter(number__gt=by.seen).exclude(actor_id=by.person_id)
-    changes = later.exclude(verb__in=HARMLESS_VERBS)
+    changes = select_unseen(key, by)
     with suppress(Refused):
         subject = _find_history(request, key, changes)
         rows = filter_by_subject(request, subject)

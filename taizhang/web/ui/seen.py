@@ -13,6 +13,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext
 
+from taizhang.core.actions import last_entry_number
 from taizhang.core.cache_states import ALL_FACTS
 from taizhang.core.unseen import find_unseen
 from taizhang.domain.access.models import Account
@@ -44,10 +45,12 @@ def build_seen_input(request: HttpRequest, account: Account) -> SafeString:
     """Build the hidden input with the version that this page shows.
 
     A form that is shown again, or a question about it, keeps the version of the form's first page, because its user has
-    not been told of later changes. Once they have been, it gets the present one.
+    not been told of later changes. Once they have been, or once its action has succeeded, it gets the present one.
     """
     version = None if getattr(request, "knows_changes", False) else read_seen(request)
-    if version is None:
+    if hasattr(request, "by") and request.by.written:
+        version = last_entry_number()
+    elif version is None:
         version = get_present_version(account)
     if version is None:
         return SafeString()
@@ -60,7 +63,7 @@ def leave_out_unseen(
     list_names: Callable[[set[UUID]], Iterable[str]],
     map_bases: Callable[[Collection[UUID]], Mapping[UUID, Collection[UUID]]] | None = None,
 ) -> list[UUID]:
-    """Return the rows of a batch without those that others have changed, and name these in a warning.
+    """Return the rows of a batch without those that have changed, and name these in a warning.
 
     If all have changed, none is left out, so that the action is refused and tells what has changed. `map_bases`
     gives, for each row, all rows on which the action's note about it rests.
@@ -71,6 +74,6 @@ def leave_out_unseen(
     if not changed or changed == set(keys):
         return list(keys)
     names = [*islice(list_names(changed), MOST_NAMED), *(["…"] if len(changed) > MOST_NAMED else [])]
-    warning = gettext("Left out, because somebody else changed them after you opened the page ({count}): {names}.")
+    warning = gettext("Left out, because they changed after you opened the page ({count}): {names}.")
     messages.warning(request, warning.format(count=len(changed), names=gettext("; ").join(names)))
     return [key for key in keys if key not in changed]

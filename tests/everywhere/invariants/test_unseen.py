@@ -64,7 +64,7 @@ def read_messages(response):
     return " ".join(html.fromstring(response.text).find_class("tz-messages")[0].text_content().split())
 
 
-def test_only_a_later_change_of_the_same_row_by_somebody_else_refuses(cast):
+def test_only_a_later_change_of_the_same_row_by_another_request_refuses(cast):
     colleague = actor(cast.district_officer)
     leave_note(verb="orgs.rename", subject=cast.first, by=colleague)
     by = replace(actor(cast.street_officer), seen=last_entry_number())
@@ -81,6 +81,9 @@ def test_only_a_later_change_of_the_same_row_by_somebody_else_refuses(cast):
     assert last_entry_number() == last
     leave_note(verb="orgs.close", subject=cast.first, rests_on=(), by=by)
     leave_note(verb="orgs.close", subject=cast.first, by=replace(by, seen=last))
+    other_window = replace(actor(cast.street_officer), seen=last)
+    with pytest.raises(Unseen):
+        leave_note(verb="orgs.close", subject=cast.first, by=other_window)
 
 
 def test_nobody_is_asked_a_question_about_what_a_colleague_has_changed(cast):
@@ -256,7 +259,7 @@ def test_a_handover_that_a_colleague_has_ended_is_not_withdrawn(cast):
     stale = replace(actor(cast.leader), seen=0)
     with pytest.raises(Unseen):
         withdraw_handover(report=report, by=stale)
-    withdraw_handover(report=report, by=replace(by, seen=0))
+    withdraw_handover(report=report, by=replace(by, seen=last_entry_number()))
 
 
 def test_a_changed_field_without_a_label_is_found(cast):

@@ -21,7 +21,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.core.models import AuditEntry
 from taizhang.core.undo.row_log import log_rows
-from taizhang.core.unseen import HARMLESS_VERBS, find_unseen
+from taizhang.core.unseen import find_unseen, select_unseen
 from taizhang.domain.imports.answer_memory import AnswerMemory, list_lasting_corrections
 from taizhang.domain.imports.answers import clean_answers, has_corrections, refuse_unfit
 from taizhang.domain.imports.cells import ImportScope
@@ -413,16 +413,15 @@ def _write_import(
 
 
 def _refuse_unseen_changes(run: ImportRun, keys: Collection[UUID], by: Actor) -> None:
-    """Refuse a previewed file if somebody else has since changed one of the rows `keys`, which it writes."""
+    """Refuse a previewed file if one of the rows `keys`, which it writes, has changed since."""
     earlier = AuditEntry.objects.filter(at__lte=run.offered_at)
-    seen = earlier.values_list("number", flat=True).last() if keys else None
-    if unseen := find_unseen(keys, replace(by, seen=seen)):
-        later = AuditEntry.objects.involving(min(unseen)).exclude(actor_id=by.person_id)
+    previewer = replace(by, seen=earlier.values_list("number", flat=True).last() if keys else None)
+    if unseen := find_unseen(keys, previewer):
         raise Refused(
             N_("After the preview, {name} changed something that this file changes too."),
             N_("Nothing was imported. Upload the file again to see all the problems."),
             code="imports.overtaken",
-            name=later.exclude(verb__in=HARMLESS_VERBS).latest("number").actor_name,
+            name=select_unseen(min(unseen), previewer).latest("number").actor_name,
         )
 
 
