@@ -4,11 +4,15 @@ from datetime import date, timedelta
 
 import pytest
 from django.forms import model_to_dict
+from django.urls import reverse
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.definitions.fillers import POSTS
 from taizhang.domain.registers.logs.rights import find_confirmers
 from taizhang.domain.registers.models import Entry, Register, Turn, TurnKind
@@ -19,8 +23,9 @@ from taizhang.domain.registers.turns.turns import calculate_turns
 from tests.domain.registers.helpers import at, state
 from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_row, store_step
 from tests.support.factories.definitions import define
-from tests.support.factories.orgs import DAY, FOUNDED, SEED
-from tests.support.factories.registers import register
+from tests.support.factories.orgs import DAY, FOUNDED, SEED, branch
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JANUARY = date(2018, 1, 15)
@@ -98,6 +103,23 @@ def test_the_district_reviews_where_an_office_has_no_second_person(cast, add_tur
     add_turn("for an office without staff", cast.unit, TurnKind.CONFIRM_STEP, author_id=secretary)
 
     assert list_turns(cast.district_officer) == {"by the street's officer", "for an office without staff"}
+
+
+def test_a_step_still_waits_for_its_reviewer_when_its_branch_is_closed(cast):
+    steps = "steps:\n  held: {label: {zh: 举办}, review: true}\n  filed: {label: {zh: 归档}}\n"
+    closed = branch(cast.street)
+    event = entry(publish_register(definition=define(rest=steps), by=SEED), closed, APRIL, name="夜校")
+    taken = take_step(entry=event, step="held", on=APRIL, by=SEED)
+    close_organization(organization=closed, on=MAY, because="撤销", by=SEED)
+
+    assert list_turns(cast.street_officer) == {"夜校"}
+    office = browser_of(cast.street_officer)
+    address = reverse("registers:confirmation", args=[taken.pk])
+    assert address in office.get("/inbox/").text
+    office.post(address)
+    taken.refresh_from_db()
+    assert taken.confirmed
+    assert list_turns(cast.street_officer) == set()
 
 
 def test_an_office_receives_a_member_only_for_a_branch_without_a_secretary(cast, add_turn):

@@ -1,20 +1,18 @@
 """Require that a user finds the work which an event does on their to-do page."""
 
 from collections.abc import Collection, Iterator
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextlib import contextmanager
 from uuid import UUID
 
 from django.test import RequestFactory
 
 from taizhang.core.cache import request_cache
 from taizhang.domain.access.models import Account
-from taizhang.domain.registers.models import Entry
 from taizhang.web.additions import ToDo
 from taizhang.web.home.inbox import read_inbox
 from taizhang.web.inbox.rows import split_page
 from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import Gate, prepare_request
-from tests.journeys.simulation.district import District
 from tests.journeys.simulation.users import User
 
 ALL_LINES = slice(0, 10_000)
@@ -33,12 +31,6 @@ def from_to_do_page(user: User, *subject: UUID, has_next_step: bool = False, bes
     is_gone = len(after) == beside or (has_next_step and after != before and len(after) == 1)
     lines = f"{user.account} had the lines {before} for {subject}, and now has {after}."
     assert len(before) == beside + 1 and is_gone, lines
-
-
-def from_line_of_entry(district: District, user: User, entry_id: UUID) -> AbstractContextManager[User]:
-    """Require the line of a register's entry, unless its branch has ended, after which the product lists none."""
-    branch = district.branches.get(Entry.objects.get(pk=entry_id).organization.code)
-    return nullcontext(user) if branch and branch not in district.open_branches else from_to_do_page(user, entry_id)
 
 
 @request_cache()

@@ -44,7 +44,7 @@ class Turn(BaseModel):
     entry = models.ForeignKey(Entry, models.CASCADE, related_name="turns")
     register_code = models.CharField(max_length=20)
     version_id = models.UUIDField()  # The ID of the entry's register version.
-    path = models.TextField(blank=True)  # The path of the entry's organisation, or "" if that has ended.
+    path = models.TextField(blank=True)  # The path of the entry's organisation, or "" if the task has ended with it.
     owner_id = models.UUIDField(db_index=True)  # The ID of the organisation that must act.
     roles = ArrayField(models.TextField())  # The roles in which people may act for the owner.
     is_party = models.BooleanField(default=False)  # If true, the owner needs no access to the entry's organisation.

@@ -167,6 +167,11 @@ class Owners:
         place = self._last_places.get(state.entry.organization_id)
         return place.path if place and place.path in self._by_path else ""
 
+    def find_last_path(self, state: EntryState) -> str:
+        """Return the path of an entry's organisation, or its last one if it has ended."""
+        place = self._last_places.get(state.entry.organization_id)
+        return place.path if place else ""
+
     @cached_property
     def _last_places(self) -> dict[UUID, ListedOrganization]:
         """The last placement of each entry's organisation, even of one that has ended, by organisation ID."""

@@ -46,6 +46,7 @@ from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.owners import PREPARATION, Owner, Owners
 from taizhang.domain.registers.steps.refusals import find_open_refusal, find_reserved_request
 from taizhang.domain.registers.steps.returns import OPTIONAL_RETURN, find_returned_rows, list_lately_returned
+from taizhang.domain.registers.turns.filters import REVIEWS
 from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.domain.registers.values.written_texts import written_key
 from taizhang.domain.reviews.models import Submission
@@ -87,11 +88,13 @@ class _Matter:
     def build(self, owner_id: UUID, kind: TurnKind, code: str, **details: Any) -> Turn:
         """Build an unsaved `Turn` on this entry for the organisation `owner_id`."""
         entry = self.state.entry
+        # What an organisation handed in before it ended still waits for its reviewer.
+        find_path = self.owners.find_last_path if kind in (*REVIEWS, TurnKind.CONFIRM_ROW) else self.owners.find_path
         return Turn(
             entry_id=entry.pk,
             register_code=entry.register_code,
             version_id=entry.register_id,
-            path=self.owners.find_path(self.state),
+            path=find_path(self.state),
             owner_id=owner_id,
             kind=kind.value,
             code=code,

@@ -8,7 +8,7 @@ from tests.journeys.simulation.district import District
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.model import ONE_DAY, Matter
 from tests.journeys.simulation.open_pages import is_decided_unseen, leave_line_open
-from tests.journeys.simulation.to_do import from_line_of_entry
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE, User, must_succeed
 from tests.support.factories import registers
 
@@ -98,7 +98,7 @@ def _submit_amount(district: District, matter: Matter, amount: int, because: str
 
 def _approve_amount(district: District, matter: Matter, amount: int, because: str) -> None:
     for proposal in StepTaken.objects.proposals().filter(entry=matter.pk):
-        with must_succeed(), from_line_of_entry(district, _find_reviewer(district, matter), matter.pk) as user:
+        with must_succeed(), from_to_do_page(_find_reviewer(district, matter), matter.pk) as user:
             user.decide(f"registers/steps/{proposal.pk}/confirmation")
     if matter.voted:
         matter.corrections.append((matter.amount, amount, because))

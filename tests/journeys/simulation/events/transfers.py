@@ -18,7 +18,7 @@ from tests.journeys.simulation.events.dues import assess_members
 from tests.journeys.simulation.events.imports import apply_import, name_branch, preview_row
 from tests.journeys.simulation.events.members import GROUNDS, end_membership, invent_name, transfer_member
 from tests.journeys.simulation.model import ONE_DAY, OUTSIDE, Member, Span
-from tests.journeys.simulation.to_do import from_line_of_entry, from_to_do_page
+from tests.journeys.simulation.to_do import from_to_do_page
 from tests.journeys.simulation.users import BECAUSE, User, must_succeed
 
 FAR_AWAY = "洛阳市涧西区某厂党委"
@@ -75,7 +75,7 @@ def enter_receipt(district):
 def confirm_receipt(district):
     letter = district.choose(case for case in read_cases(TRANSFERS) if case.is_open and case.waiting)
     member = district.members[letter.person_id]
-    with from_line_of_entry(district, find_answerer(district, letter), letter.pk) as office:
+    with from_to_do_page(find_answerer(district, letter), letter.pk) as office:
         office.decide(f"registers/steps/{letter.find_step('received').pk}/confirmation")
     _note_confirmer(district, letter, office.by.name)
     if not find_move_under_review(letter, member):
