@@ -16,7 +16,7 @@ from django.core.serializers.json import DjangoJSONEncoder
 from django.db import connection, models, transaction
 from django.utils import timezone
 
-from taizhang.core.actor import Actor
+from taizhang.core.actor import Actor, Channel
 from taizhang.core.app_hooks import RECEIVERS, AppSignal, run_hook
 from taizhang.core.bulk import insert_many, uuid_array
 from taizhang.core.deferred import collect_deferred, set_deferred_aside
@@ -273,7 +273,7 @@ def _write_batch(notes: list[Note], head: tuple[int, str]) -> tuple[int, str]:
         entry.hash = hash_entry(entry, previous)
         previous = entry.hash
         entries.append(entry)
-        if note_.by.seen is not None:
+        if note_.by.channel in (Channel.WEB, Channel.API):
             note_.by.written.append(entry.number)
     insert_many(AuditEntry, entries)
     for entry, note_ in zip(entries, notes, strict=True):

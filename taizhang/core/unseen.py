@@ -27,7 +27,7 @@ from taizhang.kernel.errors import N_, Refused
 
 UNSEEN = "actions.unseen"
 # These entries change nothing on which anybody decides.
-HARMLESS_VERBS = (*LOOKS, "accounts.namesakes", "accounts.renew", "archives.download")
+HARMLESS_VERBS = (*LOOKS, "accounts.namesakes", "accounts.renew", "archives.download", "exams.print_slips")
 _IS_UNSEEN = "number > %s AND number <> ALL(%s::bigint[]) AND verb NOT LIKE 'access.%%' AND verb <> ALL(%s)"
 _CHANGES = f"""
 SELECT subject_id FROM audit_auditentry WHERE subject_id = ANY(%s::uuid[]) AND {_IS_UNSEEN}

@@ -55,9 +55,9 @@ class Endpoint:
 
     `answers` is the response schema. `asks` is a `Filter` class whose fields become query parameters. `more` maps
     further query parameters to their JSON schemas. If `matched` is set, the request must send an If-Match header, which
-    the view compares with its item. With `decides`, it needs that header too, and its action is refused if somebody
-    else has changed the action's subject since. A decision on an item has both, because the item may not show all that
-    is decided on: a submission lacks its record's text.
+    the view compares with its item. With `decides`, it needs that header too, and its action is refused if the
+    action's subject has changed since. A decision on an item has both, because the item may not show all that is
+    decided on: a submission lacks its record's text.
     """
 
     method: str
