@@ -12,6 +12,7 @@ from taizhang.domain.assessments.actions.assessments import add_missing_seals
 from taizhang.domain.assessments.actions.false_records import lift_stored_vetoes
 from taizhang.domain.assessments.actions.outdated import update_outdated_marks
 from taizhang.domain.assignments.actions.demands import merge_demands
+from taizhang.domain.duties.actions.waived_explanations import reopen_stored_explanations
 from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
 from taizhang.domain.records.actions.doubts import mark_unshown_records
 from taizhang.domain.records.actions.unissuing import delete_kept_duties, delete_uncovered_duties
@@ -32,6 +33,7 @@ REPAIRS = (
     Repair("duties of undone imports", delete_uncovered_duties, before=FORMAT_26),
     Repair("kept duties of undone imports", delete_kept_duties, before=FORMAT_26),
     Repair("corrections of revoked verdicts", note_kept_corrections, before=FORMAT_26),
+    Repair("explanations without a waiver", reopen_stored_explanations, before=FORMAT_26),
     Repair("contradicted grades", note_contradicted_grades, before=FORMAT_26),
     Repair("sums of dues", update_stale_records, before=FORMAT_26),
     Repair("baseless vetoes", lift_stored_vetoes, before=FORMAT_26),

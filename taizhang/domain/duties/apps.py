@@ -11,4 +11,4 @@ class DutiesConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def provide_receivers(self) -> None:
-        from taizhang.domain.duties import receivers  # noqa: F401
+        from taizhang.domain.duties import dependants, receivers  # noqa: F401

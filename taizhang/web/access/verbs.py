@@ -127,6 +127,7 @@ VERBS: Mapping[str, StrPromise] = {
     "duties.met_by_facts": _("met a duty by recorded entries"),
     "duties.unmet_by_facts": _("reopened a duty whose entries were withdrawn"),
     "duties.explain": _("explained why a duty cannot be met"),
+    "duties.reopen-explanation": _("put the explanation back among those to answer"),
     "duties.unexplain": _("withdrew an explanation of why a duty cannot be met"),
     "duties.answer": _("answered an explanation"),
     "duties.close": _("closed a decision"),

@@ -44,8 +44,11 @@ def test_only_the_last_change_is_undone():
     for to, on in ((second, APRIL), (third, MAY)):
         transfer_member(person=moving, to=to, on=on, because="调动", by=SEED)
     staying = person(second, starts_on=MAY)
-    with pytest.raises(Refused, match="have changed again"):
+    with pytest.raises(Refused, match=f"/people/{moving.pk}/.* has changed again"):
         undo_membership_change(person=moving, on=APRIL, because="填错", by=SEED)
+    appoint_person(person=staying, organization=second, kind=PostKind.SECRETARY, starts_on=MAY, by=SEED)
+    with pytest.raises(Refused, match=f"given a post in .*/{second.code}/"):
+        undo_membership_change(person=staying, on=MAY, because="填错", by=SEED)
     for on in (MAY, APRIL):
         undo_membership_change(person=moving, on=on, because="填错", by=SEED)
     assert list(Membership.objects.filter(person=moving).values_list("organization", "ends_on")) == [(home.pk, None)]

@@ -571,6 +571,7 @@ internal:
   - duties.readdress_explanations
   - duties.redate_duties
   - duties.redate_future_duties
+  - duties.reopen_explanations
   - duties.replan_duties
   - duties.restore_duties
   - duties.revise_decisions

@@ -123,6 +123,9 @@ exempt:
   duties.readdress_explanations:
     writes: duties.Explanation
     because: It changes only the office, and a locked day reads the former one from the audit entry.
+  duties.reopen_explanations:
+    writes: duties.Explanation
+    because: It is given only explanations of duties on which no locked results rest.
   duties.update_decisions:
     writes: duties.Duty
     because: It leaves out the duties whose period is locked for the former or the new organisation or day.

@@ -1,23 +1,22 @@
 """Every deciding action answers a line of the to-do list, and is then listed once among the past decisions.
 
-It is refused if the matter was revised after its page was opened.
+It is refused if the matter was revised or decided after its page was opened.
 """
 
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
-from unittest.mock import patch
 
 import pytest
 import yaml
+from django.core.exceptions import ObjectDoesNotExist
 from django.db import transaction
 
 from taizhang.core import actions
-from taizhang.core.unseen import Unseen, build_probe
+from taizhang.core.unseen import Unseen
 from taizhang.domain.access.models import Account
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.ids import uuid7
 from taizhang.web.additions import Section
 from taizhang.web.inbox.done import list_past_decisions
 from tests.everywhere.invariants.action_kinds import list_actions
@@ -65,10 +64,9 @@ def list_exempt(section: str) -> set[str]:
 
 def is_refused_if_unseen(town, matter, by) -> bool:
     """Give the answer from a page that is older than the matter, as if colleagues had done everything since."""
-    stranger = replace(by, person_id=uuid7(), seen=0)
-    with transaction.atomic(), patch.object(actions, "build_probe", lambda keys, _by: build_probe(keys, stranger)):
+    with transaction.atomic():
         try:
-            matter.answer(town, replace(by, seen=0))
+            matter.answer(town, replace(by, seen=0, written=[]))
         except Unseen:
             return True
         finally:
@@ -82,9 +80,24 @@ def check_revision(town, matter, by, revise):
         seen = actions.last_entry_number()
         revise(LazyCopy(town))
         with suppress(Refused):  # A revision that replaces the matter's row is refused by the rule of its state.
-            matter.answer(LazyCopy(town), replace(by, seen=seen))
+            matter.answer(LazyCopy(town), replace(by, seen=seen, written=[]))
             yield f"is decided from a page that was opened before {revise.__name__}"
         transaction.set_rollback(True)
+
+
+def is_repeated_silently(town, matter, by) -> bool:
+    """Give the answer twice from pages that were opened together, and tell whether the second seems to succeed."""
+    seen = actions.last_entry_number()
+    with transaction.atomic():
+        same_town = LazyCopy(town)
+        matter.answer(same_town, replace(by, seen=seen, written=[]))
+        try:
+            matter.answer(same_town, replace(by, seen=seen, written=[]))
+        except Refused, ObjectDoesNotExist:
+            return False
+        finally:
+            transaction.set_rollback(True)
+    return True
 
 
 def check_answer(town, matter, called, answered: set[str]):
@@ -95,9 +108,11 @@ def check_answer(town, matter, called, answered: set[str]):
     was_listed = find_addresses(town, matter, request, OWN_WORK)
     called.clear()
     is_bound = is_refused_if_unseen(LazyCopy(town), matter, request.by)
-    if called and called[-1] not in answered:
-        for revise in REVISIONS.get(called[-1], ()):
+    if called and (name := called[-1]) not in answered:
+        for revise in REVISIONS.get(name, ()):
             yield from check_revision(town, matter, request.by, revise)
+        if name in list_actions("decides") and name not in UNBOUND and is_repeated_silently(town, matter, request.by):
+            yield f"seems to be decided a second time by {name}"
     last_number = actions.last_entry_number()
     called.clear()
     matter.answer(town, request.by)

@@ -4,18 +4,22 @@ from datetime import date, timedelta
 
 import pytest
 
+from taizhang.core.actions import last_entry_number
+from taizhang.domain.duties.actions.waived_explanations import reopen_stored_explanations
 from taizhang.domain.duties.actions.waivers import (
     answer_explanations,
     explain_duties,
     find_explained_together,
     waive_duty,
     withdraw_explanation,
+    withdraw_waiver,
 )
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import calculate_lights
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
-from tests.support.scenarios.district import actor
+from tests.support.dependants import without_dependant
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WORDS = "一月支委都在外地，会没有开成"
@@ -107,6 +111,29 @@ def test_both_say_it_on_the_page_of_the_duty(signed_in, late):
     assert f'action="/duties/{late[1].pk}/explanation/answer/"' in page
     office.post(f"{address}explanation/answer/", {"words": "六月一并补开", "verdict": "owed"})
     assert "六月一并补开" in branch.get(address).content.decode()
+
+
+def test_an_explanation_waits_again_when_the_waiver_that_answered_it_is_withdrawn(cast, owed):
+    office = actor(cast.district_officer)
+    explain_duties(duty=owed, words=WORDS, by=actor(cast.secretary))
+    waive_duty(duty=owed, because="情况属实", by=office)
+    withdraw_waiver(duty=owed, because="点错了", by=office)
+    assert find_explained_together(owed) == [owed.pk]
+
+    waive_duty(duty=owed, because="情况属实", by=office)
+    with without_dependant("duties.explanation-waived"):
+        withdraw_waiver(duty=owed, because="点错了", by=office)
+    assert find_explained_together(owed) == []
+    reopen_stored_explanations(by=office)
+    assert find_explained_together(owed) == [owed.pk]
+
+
+def test_a_waiver_from_an_old_page_is_refused_once_a_colleague_has_answered(cast, owed):
+    explain_duties(duty=owed, words=WORDS, by=actor(cast.secretary))
+    form = {"words": "情况属实", "verdict": "waived", "seen_until": last_entry_number()}
+    answer_explanations(duties=[owed.pk], words="六月一并补开", by=actor(cast.district_officer))
+    page = browser_of(cast.street_officer).post(f"/duties/{owed.pk}/explanation/answer/", form, follow=True).text
+    assert f"{cast.district_officer.person.name}于" in page and "情况属实" in page
 
 
 @pytest.mark.parametrize(("verdict", "shown"), [("waived", "已免办"), ("noted", "未开展，五里堡街道已知悉")])

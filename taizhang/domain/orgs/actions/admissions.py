@@ -13,8 +13,9 @@ from taizhang.domain.orgs.endings import find_departure, refuse_deceased, refuse
 from taizhang.domain.orgs.fields import ONE_DAY, require_of_age, require_past
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.orgs.names import name_organization
 from taizhang.domain.orgs.signals import ending_changed, tenures_ended
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, name_with_address
 
 ADMIT = "people.admit"
 
@@ -90,14 +91,28 @@ def _resume_membership(person: Person, ended: Membership, begun: Membership | No
 def _require_last(person: Person, on: date, changed: Membership | None, last: Membership | None) -> None:
     """Refuse to undo the membership change dated `on` if a later change or a newer post depends on it."""
     is_last = changed is not None and changed == last and (changed.ends_on is None or changed.starts_on < on)
-    if not is_last or Post.objects.filter(person=person, starts_on__gte=on).exists():
+    if not is_last:
+        raise build_later_change_error(person, on)
+    if post := Post.objects.filter(person=person, starts_on__gte=on).first():
+        address = f"/organizations/{post.organization.code}/"
         raise Refused(
-            N_("The membership or the posts of {name} have changed again since {day}."),
-            N_("Enter the current details on the person’s page."),
+            N_("{name} has since been given a post in {organization}."),
+            N_("Undo that first. If an election gave the post, revoke its approval."),
             code="orgs.later-membership",
             name=person.name,
-            day=on,
+            organization=name_with_address(name_organization(post.organization), address),
         )
+
+
+def build_later_change_error(person: Person, on: date) -> Refused:
+    """Build the refusal to undo the change of the day `on`, with a link to the person's later changes."""
+    return Refused(
+        N_("The membership of {name} has changed again since {day}."),
+        N_("Undo that change first, or enter the current details on the person’s page."),
+        code="orgs.later-membership",
+        name=name_with_address(person.name, f"/people/{person.pk}/"),
+        day=on,
+    )
 
 
 def _forget_days(person: Person, on: date, begun: Membership, ended: Membership | None) -> None:

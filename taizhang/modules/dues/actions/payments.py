@@ -26,6 +26,7 @@ from taizhang.core.bulk import insert_many
 from taizhang.core.doubts import report_doubts
 from taizhang.core.language import in_words
 from taizhang.core.repetition import build_saved_refusal, require_same
+from taizhang.core.unseen import require_seen
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models.person import Ending
@@ -88,10 +89,14 @@ def collect_dues(*, entry: RollEntry, by: Actor) -> Collection:
     collection = Collection(
         id=entry.id, organization_id=entry.organization_id, source=Collection.Source.ROLL, paid_on=entry.paid_on
     ).sign(by)
-    payments = [
-        _build_payment(collection, person_id, month.first, month.owed, by)
-        for person_id, month in _plan_roll(entry, {member.id: member for member in branch})
-    ]
+    try:
+        months = list(_plan_roll(entry, {member.id: member for member in branch}))
+    except Refused:
+        # If a colleague has collected meanwhile, that explains more than the amount which no longer fits.
+        collections = Collection.objects.filter(organization=entry.organization_id)
+        require_seen(list(collections.values_list("pk", flat=True)), by)
+        raise
+    payments = [_build_payment(collection, person_id, month.first, month.owed, by) for person_id, month in months]
     total = sum((payment.amount for payment in payments), ZERO)
     collection.activity = find_gathering(entry.organization_id, entry.paid_on) or _submit(entry, branch, total, by)
     _store(collection, payments, "dues.collect", by)

@@ -94,7 +94,7 @@ def explanation_answer(request: PageRequest, key: UUID) -> HttpResponse:
     duties = find_explained_together(find_duty(request, key))
     reason = request.POST.get("words", "")
     verdict = request.POST.get("verdict", "")
-    if verdict == "waived":
+    if duties and verdict == "waived":  # Without a waiting explanation, the answer is refused below.
         message = _waive_or_pass_on(request, duties, reason)
     else:
         answer_explanations(duties=duties, words=reason, noted=verdict == "noted", by=request.by)

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt, report_doubts
-from taizhang.domain.orgs.actions.admissions import undo_membership_change
+from taizhang.domain.orgs.actions.admissions import build_later_change_error, undo_membership_change
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.actions.people import check_accepts_members
 from taizhang.domain.orgs.fields import ONE_DAY
@@ -132,8 +132,7 @@ def undo_move(state: EntryState, taken: StepTaken, change: MembershipChange, by:
     begun = Membership.objects.filter(person=person, starts_on=on).first()
     ended = Membership.objects.filter(person=person, ends_on=on - ONE_DAY).first()
     if begun and begun.organization.code != find_receiver(state, step):
-        rule = N_("The membership or the posts of {name} have changed again since {day}.")
-        raise Refused(rule, N_("Undo the later ones first."), code="orgs.later-membership", name=person.name, day=on)
+        raise build_later_change_error(person, on)
     if begun and not _is_only_change(begun, ended, state.entry.organization_id):
         transfer_member(person=person, to=state.entry.organization, on=on, because=because, by=by)
     elif ended:
