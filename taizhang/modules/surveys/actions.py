@@ -14,6 +14,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.inputs import Count, Day, Lines, find_input_problems, read_inputs
 from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
+from taizhang.core.unseen import require_seen
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.models import Account
@@ -200,6 +201,7 @@ def mark_survey(*, survey: Survey, by: Actor) -> Survey:
     """Enter a closed survey's result as a mark in the year's assessment, unless that was already done."""
     survey = _lock_for_use(survey, by, BallotStage.CLOSED)
     if survey.is_marked:
+        require_seen([survey.pk], by)
         return survey
     if not survey.judgements:
         raise Refused(

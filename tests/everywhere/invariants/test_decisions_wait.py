@@ -33,6 +33,8 @@ from tests.support.snapshots import once_built
 pytestmark = pytest.mark.slow
 EXEMPTIONS = Path(__file__).with_name("waiting_exemptions.yaml")
 OWN_WORK = (Section.ALERT, Section.WAITING)
+# The answers in `MATTERS` give these whatever is waiting, which is nothing the second time.
+GIVEN_A_LIST = {"experts.assign_expert", "records.approve_records", "second_looks.judge_batch"}
 
 
 @pytest.fixture
@@ -86,18 +88,19 @@ def check_revision(town, matter, by, revise):
 
 
 def is_repeated_silently(town, matter, by) -> bool:
-    """Give the answer twice from pages that were opened together, and tell whether the second seems to succeed."""
+    """Give the answer twice from pages that were opened together, and tell whether the second succeeds in vain."""
     seen = actions.last_entry_number()
     with transaction.atomic():
         same_town = LazyCopy(town)
-        matter.answer(same_town, replace(by, seen=seen, written=[]))
+        matter.answer(same_town, by)
+        repeater = replace(by, seen=seen, written=[])
         try:
-            matter.answer(same_town, replace(by, seen=seen, written=[]))
+            matter.answer(same_town, repeater)
         except Refused, ObjectDoesNotExist:
             return False
         finally:
             transaction.set_rollback(True)
-    return True
+    return not repeater.written  # Otherwise it has answered another matter of the same kind.
 
 
 def check_answer(town, matter, called, answered: set[str]):
@@ -111,7 +114,8 @@ def check_answer(town, matter, called, answered: set[str]):
     if called and (name := called[-1]) not in answered:
         for revise in REVISIONS.get(name, ()):
             yield from check_revision(town, matter, request.by, revise)
-        if name in list_actions("decides") and name not in UNBOUND and is_repeated_silently(town, matter, request.by):
+        is_tried = name in list_actions("decides") and name not in {*UNBOUND, *GIVEN_A_LIST}
+        if is_tried and is_repeated_silently(town, matter, request.by):
             yield f"seems to be decided a second time by {name}"
     last_number = actions.last_entry_number()
     called.clear()

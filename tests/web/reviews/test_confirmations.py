@@ -1,6 +1,6 @@
 """Waivers that await the district, and shares of exempt members that await the office above."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -8,7 +8,7 @@ from taizhang.core.days import cut_off_after
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.judgements import judge_duties
 from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
-from taizhang.domain.duties.actions.waivers import waive_duty
+from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waivers
 from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.duties.packfile.pack import build_pack
@@ -89,6 +89,10 @@ def test_the_district_decides_one_request_for_several_branches_in_parts(cast, si
     street.post(f"/duties/{owed[1].pk}/waiver/withdrawal/", {"because": "有误", "whole": "1"})
     assert not list_pending()
 
+    district.post(f"/duties/{owed[0].pk}/waiver/withdrawal/", {"because": "点错了"})
+    assert list_pending() == {owed[0]}
+    assert not told.filter(kind="waivers-confirmed").exists()
+
 
 def test_waiving_one_at_a_time_stops_at_half_of_a_quarter(cast):
     street = actor(cast.street_officer)
@@ -100,6 +104,13 @@ def test_waiving_one_at_a_time_stops_at_half_of_a_quarter(cast):
     assert Waiver.objects.filter(confirmed_at=None).count() == owed.count() // 2
     confirm_waivers(duty_ids=[duty.pk for duty in list_pending()], by=actor(cast.district_officer))
     assert not Waiver.objects.filter(confirmed_at=None).exists()
+
+    confirmed = Waiver.objects.exclude(requested_at=None)
+    keys = set(confirmed.values_list("duty", flat=True))
+    Waiver.objects.filter(requested_at=None).update(at=street.at - timedelta(days=1))
+    withdraw_waivers(at=street.at, duty_ids=keys, because="点错了", by=actor(cast.district_officer))
+    assert {duty.pk for duty in list_pending()} == keys
+    assert Waiver.objects.active().filter(confirmed_at=None).count() == owed.count() // 2
 
 
 def test_a_doubted_duty_awaits_the_district_and_a_false_one_is_never_waived(cast):

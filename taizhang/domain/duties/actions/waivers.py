@@ -27,6 +27,7 @@ from taizhang.core.repetition import require_same
 from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.actions.confirmation_undoing import reopen_requests
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
 from taizhang.domain.duties.addressees import find_deciding_office
 from taizhang.domain.duties.explanations import Explanation
@@ -83,7 +84,8 @@ def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver | None:
 def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
     """Withdraw a duty's waiver, or the request for one, so that the duty is owed again.
 
-    The waiver's row is kept, so that reports of past days still show it.
+    The waiver's row is kept, so that reports of past days still show it. If `by` had confirmed a request with it, that
+    waits again.
     """
     because = require_reason(because, WAIVER_REASON)
     if withdraw_requests(duty_ids=[duty.pk], because=because, by=by):
@@ -113,6 +115,7 @@ def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
     if not hasattr(duty, "recipient"):  # The office that gave an assignment can always ask for it again.
         Authority(by, Permission.DUTIES_WAIVE).require(duty.organization_id, waiver.by_person_id, waiver.at)
     Waiver.objects.filter(pk=waiver.pk).revoke(by)
+    reopen_requests([waiver], by)
     notify_waiver_withdrawn([duty], because, by)
     note(waiver_note("duties.unwaive", duty, because, by, waiver=waiver.because))
     waivers_withdrawn.send(sender=Duty, duties=[duty], by=by)
@@ -322,6 +325,7 @@ def withdraw_waivers(*, at: datetime, duty_ids: Collection[UUID], because: str, 
     reopened = [duty for duty in duties if duty.closes_on >= by.on]
     require_unsealed(reopened)
     Waiver.objects.filter(duty__in=[duty.pk for duty in reopened], at=at, by_person_id=by.person_id).revoke(by)
+    reopen_requests([waivers[duty.pk] for duty in reopened], by)
     notify_waiver_withdrawn(reopened, because, by)
     for duty in reopened:
         note(waiver_note("duties.unwaive", duty, because, by, waiver=waivers[duty.pk].because))

@@ -5,6 +5,7 @@ from datetime import date
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
+from taizhang.core.unseen import require_seen
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, unfulfil
 from taizhang.domain.duties.actions.waivers import already_waived_error, lock_open_duty
 from taizhang.domain.duties.late_changes import (
@@ -34,6 +35,7 @@ def close_decision(
     if waiver := Waiver.objects.filter(duty=duty).first():
         raise already_waived_error(waiver)
     if fulfilment := Fulfilment.objects.filter(duty=duty).first():
+        require_seen([duty.pk], by)
         refusal = _already_closed_error(fulfilment)
         require_same(fulfilment, {"held_on": done_on, "by_person_id": by.person_id}, refusal=refusal)
         same_file = {"evidence__sha256": hash_upload(upload)} if upload else {}

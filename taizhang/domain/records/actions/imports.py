@@ -12,6 +12,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
 from taizhang.core.language import in_site_language
 from taizhang.core.models import AuditEntry
+from taizhang.core.unseen import require_seen
 from taizhang.domain.duties.actions.fulfil import lock_duties_for_claims, unfulfil
 from taizhang.domain.duties.late_changes import report_late_entries
 from taizhang.domain.duties.models import Duty
@@ -124,6 +125,8 @@ def decide_entry_days(*, run: ImportRun, accepted: bool, by: Actor) -> int:
     if count:
         verb = "imports.accept-days" if accepted else "imports.revoke-days"
         note(Note(verb, run, by, details={"records": count}, subjects=affected))
+    else:
+        require_seen([run.pk], by)
     return count
 
 

@@ -9,6 +9,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import Flag, Input, Line, find_input_problems, read_inputs
 from taizhang.core.reasons import MARK_REASON, require_reason
+from taizhang.core.unseen import require_seen
 from taizhang.domain.ballots.actions.holding import cancel_ballot
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.notices.actions.notifications import notify
@@ -96,6 +97,7 @@ def announce_grades(*, appraisal: Appraisal, by: Actor) -> Appraisal:
     """
     current: Appraisal | None = Appraisal.objects.select_for_update(no_key=True).filter(pk=appraisal.pk).first()
     if current and current.announced_at:
+        require_seen([current.pk], by)
         return current
     appraisal = lock_sheet(appraisal)
     _lock_record(appraisal.activity, NOT_WITHDRAWN)

@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import WAIVER_REASON
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.waiver_requests import find_requests
@@ -31,7 +32,7 @@ from taizhang.web.ui.pages import PageRequest, within, within_or_past
 
 OUTCOMES = {
     "duties.waive": Outcome(pgettext_lazy("decided", "Waived"), "duties.unwaive"),
-    "duties.request-waiver": Outcome(pgettext_lazy("decided", "Waiver requested"), "duties.unwaive"),
+    "duties.request-waiver": Outcome(pgettext_lazy("decided", "Waiver requested")),
     "duties.refuse-waiver": Outcome(pgettext_lazy("decided", "Not waived")),
     "duties.answer": Outcome(ANSWERED),
     "assignments.return": Outcome(SENT_BACK),
@@ -44,7 +45,11 @@ def build_kind() -> PastKind:
 
 
 def _select(request: PageRequest) -> Q:
-    return is_about(within_or_past(request, Duty.objects.known(request.on), Permission.DUTIES_VIEW))
+    # A request was withdrawn if it ended with a withdrawal. It stands if only the waiver that granted it did.
+    withdrawals = AuditEntry.objects.filter(verb="duties.unwaive", subject_id=OuterRef("duty"), at=OuterRef("ended_at"))
+    withdrawn = Judgement.objects.filter(Exists(withdrawals), duty=OuterRef("subject_id"), at=OuterRef("at"))
+    is_withdrawn = Q(Exists(withdrawn), verb="duties.request-waiver")
+    return ~is_withdrawn & is_about(within_or_past(request, Duty.objects.known(request.on), Permission.DUTIES_VIEW))
 
 
 def _describe(request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:

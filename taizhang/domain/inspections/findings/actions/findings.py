@@ -13,6 +13,7 @@ from taizhang.core.bulk import lock_series, next_serial
 from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
+from taizhang.core.unseen import require_seen
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import Case
@@ -390,6 +391,7 @@ def store_recheck(*, finding: Finding, entry: RecheckEntry, by: Actor) -> Rechec
     finding = lock_finding(finding, FindingState.CLOSED)
     rectification = finding.rectification
     if hasattr(rectification, "recheck"):
+        require_seen([finding.pk], by)
         seen = clean_text(entry.words, N_("What was seen"), MAX_TEXT_LENGTH, needed=False)
         return require_same(
             rectification.recheck, {"checked_on": entry.checked_on, "holds": entry.holds, "words": seen}

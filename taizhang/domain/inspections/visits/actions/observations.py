@@ -11,6 +11,7 @@ from django.db.models import Q
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
+from taizhang.core.unseen import require_seen
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.texts import clean_text
@@ -303,6 +304,7 @@ def conclude_visit(*, visit: Visit, words: str = "", by: Actor) -> Conclusion:
     Organization.objects.select_for_update(no_key=True).get(pk=visit.organization_id)
     existing: Conclusion | None = Conclusion.objects.filter(visit=visit).first()
     if existing is not None:
+        require_seen([visit.pk], by)
         return require_same(existing, {"words": words} if words else {})
     require_made(visit, by)
     _require_other(visit, by)

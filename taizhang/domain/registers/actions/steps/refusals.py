@@ -2,6 +2,7 @@
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor, system_actor
+from taizhang.core.unseen import require_seen
 from taizhang.domain.registers.actions.effects.progress import load_state
 from taizhang.domain.registers.actions.entries.entries import lock_entry
 from taizhang.domain.registers.entries.rights import Rights, require_keeper
@@ -18,6 +19,7 @@ def acknowledge_refusal(*, entry: Entry, by: Actor) -> None:
     state = load_state(lock_entry(entry), by)
     refusal = find_open_refusal(state)
     if refusal is None:
+        require_seen([entry.pk], by)
         return
     if request := find_reserved_request(state, refusal):
         Rights.of(by, [entry.organization_id]).require_step(state.entry, request)
