@@ -15,6 +15,7 @@ from taizhang.domain.assessments.calculation import (
     freeze_results,
     stored_results,
 )
+from taizhang.domain.assessments.changed_facts import build_changed_refusal
 from taizhang.domain.assessments.corrections import AssessmentEffect, hash_effects
 from taizhang.domain.assessments.facts.measures import VISIT_MARK
 from taizhang.domain.assessments.false_records import require_veto_decisions
@@ -208,7 +209,7 @@ def publish_results(*, assessment: Assessment, seen: str = "", by: Actor) -> Ass
     _refuse_unanswered(assessment)
     dependents = lock_dependents(assessment)
     lock_audit_trail()  # No decision is made between the comparison and the calculation.
-    _refuse_other_effects(assessment, seen, by.on)
+    _refuse_other_effects(assessment, seen, by)
     apply_later_decisions(assessment, by)
     scheme = load_scheme_file(assessment.scheme).scheme
     require_veto_decisions(assessment.organization_id, Period.parse(assessment.period), scheme)
@@ -233,7 +234,7 @@ def lock_results(*, assessment: Assessment, seen: str = "", by: Actor) -> Assess
     require_stage(assessment, [Stage.PUBLISHED])
     _refuse_proposed(assessment)
     _refuse_unanswered(assessment)
-    _refuse_other_effects(assessment, seen, by.on)
+    _refuse_other_effects(assessment, seen, by)
     assessment.stage = Stage.LOCKED
     assessment.locked_at = by.at
     assessment.locked_by_name = by.name
@@ -367,14 +368,11 @@ def _digest(assessment: Assessment) -> str:
     return sha256(stored_results(assessment)).hexdigest()
 
 
-def _refuse_other_effects(assessment: Assessment, seen: str, on: date) -> None:
+def _refuse_other_effects(assessment: Assessment, seen: str, by: Actor) -> None:
     """Refuse if later decisions change an assessment's results otherwise than in the list with the hash `seen`."""
-    if seen and seen != hash_effects([AssessmentEffect(assessment, list_coming_changes(assessment.pk, on))]):
-        raise Refused(
-            N_("Reviews or decisions have changed the results since you opened the page, so nothing was saved."),
-            N_("Check the list of changes again, then confirm it."),
-            code="assessments.effects-changed",
-        )
+    if seen and seen != hash_effects([AssessmentEffect(assessment, list_coming_changes(assessment.pk, by.on))]):
+        rule = N_("Reviews or decisions have changed the results since you opened the page, so nothing was saved.")
+        raise build_changed_refusal(rule, assessment, by)
 
 
 def _note(verb: str, assessment: Assessment, by: Actor, **details: object) -> Note:

@@ -12,6 +12,7 @@ from taizhang.domain.assessments.actions.assessments import (
     lock_dependents,
 )
 from taizhang.domain.assessments.calculation import facts_of_result
+from taizhang.domain.assessments.changed_facts import build_changed_refusal
 from taizhang.domain.assessments.corrections import calculate_override, hash_effects, list_override_effects
 from taizhang.domain.assessments.models import Assessment, Deviation, Override, Result, Stage
 from taizhang.domain.assessments.notifications import notify_proposed_override, notify_rejected_override
@@ -144,11 +145,8 @@ def _apply(override: Override, seen: str, by: Actor) -> None:
     dependents = lock_dependents(assessment) if assessment.published_at else []
     lock_audit_trail()  # With the lock, a mark that is being given is either read here or refused.
     if seen and seen != hash_effects(list_override_effects(override, by.on)):
-        raise Refused(
-            N_("This decision would now change other results than were listed, so it was not confirmed."),
-            N_("Check the list of changes again, then confirm it."),
-            code="assessments.effects-changed",
-        )
+        rule = N_("This decision would now change other results than were listed, so it was not confirmed.")
+        raise build_changed_refusal(rule, assessment, by)
     freeze_next_revision(assessment, calculate_override(override, by.on), by)
     for dependent in dependents:
         apply_later_decisions(dependent, by)

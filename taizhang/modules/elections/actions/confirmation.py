@@ -20,6 +20,7 @@ from django.utils.translation import override
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.core.unseen import require_seen
 from taizhang.domain.access import policy
 from taizhang.domain.access.actions.staffing import appoint_with_access
 from taizhang.domain.access.authority import Authority
@@ -128,6 +129,7 @@ def confirm_election(*, election: Election, by: Actor) -> None:
     election = proceedings.election
     # Earlier versions could approve the record alone, and that approval must not be revoked meanwhile.
     submission = Submission.objects.select_for_update().get(pk=_get_record(proceedings).submission_id)
+    require_seen(proceedings.elected, by)  # Such a change, like a transfer, may be why another rule refuses.
     holders = _require_holders(proceedings, by.on)
     _require_confirmable(proceedings, by)
     refuse_superseded(election, organization)

@@ -5,6 +5,7 @@ from datetime import date
 
 import pytest
 
+from taizhang.core.actions import Note, last_entry_number, note, run_action
 from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.actions.assessments import close_period, lock_results, publish_results
 from taizhang.domain.assessments.actions.excuses import excuse_lateness
@@ -92,6 +93,9 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
     proposing = f"/scores/assessments/{published.pk}/deviation/"
     proposal = {"kind": "decisions", "because": "按认定更正"}
     assert "本次尚未提请" in office.post(proposing, {**proposal, "seen": "earlier"}).text
+    old_page = {**proposal, "seen": "earlier", "seen_until": last_entry_number()}
+    run_action(note, Note("duties.met_by_facts", timely, by(cast.street_officer, JANUARY), details={"on": JUNE}))
+    assert f"本次操作未保存。{cast.street_officer.person.name}于" in office.post(proposing, old_page).text
     assert not Override.objects.exists()
     office.post(proposing, {**proposal, "seen": read_seen(office.get(address).text)})
     assert result(published, cast.first).units == 0

@@ -12,6 +12,7 @@ from taizhang.core.actions import attempt
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.overrides import reject_override, reopen_override
+from taizhang.domain.assessments.changed_facts import build_changed_refusal
 from taizhang.domain.assessments.models import Assessment, Deviation, Override
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.kernel.errors import N_, Refused
@@ -20,7 +21,7 @@ from taizhang.web.assessments.scores import form_actions, labels
 from taizhang.web.assessments.scores.effects import describe_override
 from taizhang.web.assessments.scores.lookups import find_own_assessment
 from taizhang.web.orgs.lookups import find_organization_in_reach
-from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import first_or_refuse
 
@@ -84,13 +85,15 @@ def override_reopening(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 def _render_preview(request: PageRequest, override: Override) -> HttpResponse:
-    context = {
+    context: dict[str, Any] = {
         "override": override,
         "kind": labels.DEVIATIONS[override.kind],
         "correction": describe_override(request, override),
         "fields": {name: request.POST.get(name, "") for name in ("kind", "organization", "mark", "grade", "because")},
-        "is_repeated": bool(request.POST["seen"]),
     }
+    if request.POST["seen"]:
+        rule = N_("The facts have changed in the meantime, so nothing was proposed.")
+        context["refusal"] = refusal_sentence(build_changed_refusal(rule, override.assessment, request.by))
     return render_page(request, "assessments/scores/proposal.html", context)
 
 
