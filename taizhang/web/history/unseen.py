@@ -145,7 +145,9 @@ def _find_history(request: PageRequest, key: UUID, changes: QuerySet[AuditEntry]
 def _quote_subject(what: str) -> str:
     """Put the name that follows the colon of a history's line into quotes, so that a sentence can go on after it."""
     verb, colon, name = what.partition(gettext(": "))
-    return gettext("{action} “{name}”").format(action=verb, name=name) if colon and "“" not in what else what
+    if not colon or "“" in what:
+        return what
+    return gettext("{action} “{name}”").format(action=verb, name=name) if name else verb
 
 
 def _write_event(event: HistoryEvent) -> str:

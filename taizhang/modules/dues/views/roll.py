@@ -166,8 +166,9 @@ def _build_line(
     due_count = sum(month.first <= day for month in months)
     chosen = options[max(due_count - 1, 0)][0]
     submitted_month = submitted.get(f"through-{member.id}", "").partition(" ")[0]
-    if submitted_month:
-        chosen = next((value for value, _label in options if value.startswith(submitted_month)), chosen)
-    is_ticked = str(member.id) in submitted.getlist("paid") if submitted else is_expected and due_count > 0
+    kept = next((value for value, _label in options if submitted_month and value.startswith(submitted_month)), None)
+    # If the chosen month has been paid meanwhile, the tick must not become a payment in advance.
+    was_ticked = kept is not None and str(member.id) in submitted.getlist("paid")
+    is_ticked = was_ticked if submitted else is_expected and due_count > 0
     owed = totals[due_count - 1] if due_count else ZERO
-    return RollLine(member, options, chosen, is_ticked, owed)
+    return RollLine(member, options, kept or chosen, is_ticked, owed)

@@ -59,7 +59,7 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     others = _list_requested_with(request, duty) if request.POST.get("whole") else []
     if not (others and withdraw_requests(duty_ids=others, because=because, by=request.by)):
         withdraw_waiver(duty=duty, because=because, by=request.by)
-    if find_requests().filter(duty=duty).exists():
+    if find_requests().filter(duty=duty).exists() or duty.explanations.filter(answered_at=None).exists():
         show_message(request, gettext("It is waiting for review again."))
     else:
         show_message(request, gettext("The waiver has been revoked. The duty is required again."))

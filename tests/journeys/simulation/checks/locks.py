@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from itertools import takewhile
 
 from taizhang.domain.archives.books.records import REVISED
 from taizhang.domain.assessments.models import Assessment
@@ -74,8 +75,12 @@ def check_lock_is_named(district: District) -> Problems:
 
 def _compare(district: District, lock: LockedPeriod, addresses: list[str]) -> Problems:
     days = (lock.locked_on, *lock.reprinted_on, district.today)
+    # A quarter that was locked after its year shows the year's note.
+    earlier = takewhile(lambda other: other is not lock, district.locks.values())
+    years = [other for other in earlier if other.period.first <= lock.period.first <= other.period.last]
+    is_corrected = any(each.is_corrected for each in (lock, *years))
     for address, text in _print(district, addresses).items():
-        may_change = lock.is_corrected and CORRECTED in text and not WITHOUT_MEMBERS.search(address)
+        may_change = is_corrected and CORRECTED in text and not WITHOUT_MEMBERS.search(address)
         before = _remove_days(lock.printed[address], days)
         after = _remove_days(text, days)
         if REVISED in after:
