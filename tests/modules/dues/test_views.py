@@ -121,6 +121,8 @@ def test_the_roll_of_a_gathering_begins_from_its_record_and_keeps_its_ticks(town
     )
     assert secretary.post(address, form | {f"through-{late.pk}": "2018-02-01 80.00"}).status_code == 303
     assert "待交3个月" in secretary.get(at("members", "HJ1")).text
+    colleague = browser_of(town.recorder).post(address, form | {"id": uuid7(), "seen_until": 0}).text
+    assert f"{town.secretary.person.name}于" in colleague and f'"{late.pk}" checked' not in colleague
     secretary.post(address, form | {"id": uuid7(), f"through-{late.pk}": "2018-05-01 120.00"})
     assert 'href="/dues/accounts/HJ1/roll/"' not in secretary.get("/").text
 
