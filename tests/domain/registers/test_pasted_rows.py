@@ -48,6 +48,9 @@ def test_without_headings_the_fields_stand_in_their_order(progress):
 def test_a_column_that_is_no_field_is_not_lost_without_a_word(progress):
     with pytest.raises(Refused, match=r"no field “天气” to fill in\. Leave this column out"):
         read("月份\t天气\n4月\t晴", progress)
+    with pytest.raises(Refused, match=r"“2018-04” has more cells than there are columns\..*: Planned"):
+        read("2018-04\t100\t90\t\t备注", progress)
+    assert len(read("2018-04\t100\t90\t\t ", progress)) == 1
 
 
 @pytest.mark.parametrize(

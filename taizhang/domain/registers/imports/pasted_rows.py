@@ -105,7 +105,18 @@ class PastedColumns:
     units: Sequence[str] = ()
 
     def read(self, cells: Sequence[str]) -> dict[str, Any]:
-        """Return the non-empty cells of a pasted line, keyed by field code, with money converted to yuan."""
+        """Return the non-empty cells of a pasted line, keyed by field code, with money converted to yuan.
+
+        Refuse a line with a filled cell beyond the last column.
+        """
+        if "".join(cells[len(self.codes) :]).strip():
+            raise Refused(
+                N_("The row of “{name}” has more cells than there are columns."),
+                N_("Paste only these values beside it: {columns}."),
+                code="registers.pasted",
+                name=dict(zip(self.codes, cells, strict=False))[KEY].strip()[:60],
+                columns=[self.definition.fields[code].label for code in self.codes if code != KEY],
+            )
         units = self.units or [""] * len(self.codes)
         filled = [
             column for column in zip(self.codes, cells, units, strict=False) if column[0] != KEY and column[1].strip()
@@ -242,19 +253,20 @@ def read_pasted_period(text: str, log: LogDefinition, entries: Iterable[Entry], 
             pasted.left.append(line)
         elif not any(plain_word(cell) in row_words("totals") for cell in line[: name_column + 1]):
             name = "".join(line[name_column : name_column + 1]).strip()
-            _place_line(pasted, line, name, ids_by_name.get(plain_word(name), set()), columns)
+            try:
+                _place_line(pasted, line, name, ids_by_name.get(plain_word(name), set()), columns)
+            except Refused as refused:
+                pasted.faults.append(refused)
+                pasted.left.append(line)
     return pasted
 
 
 def _place_line(pasted: PastedPeriod, line: Sequence[str], name: str, keys: set[UUID], columns: PastedColumns) -> None:
-    """Store the values of a pasted line in `pasted` under the entry called `name`, or record why it is rejected.
+    """Store the values of a pasted line in `pasted` under the entry called `name`, or refuse the line.
 
     `keys` holds the ids of the entries with that name.
     """
-    if "".join(line[len(columns.codes) :]).strip():
-        rule = N_("The row of “{name}” has more cells than there are columns.")
-        remedy = N_("Leave the others out.")
-    elif not keys:
+    if not keys:
         rule = N_("No open entry is called “{name}”.")
         remedy = N_("Correct the name, or leave this row out.")
     elif len(keys) > 1:
@@ -266,5 +278,4 @@ def _place_line(pasted: PastedPeriod, line: Sequence[str], name: str, keys: set[
     else:
         pasted.cells[next(iter(keys))] = columns.read(line)
         return
-    pasted.faults.append(Refused(rule, remedy, code="registers.pasted", name=name[:60]))
-    pasted.left.append(line)
+    raise Refused(rule, remedy, code="registers.pasted", name=name[:60])
