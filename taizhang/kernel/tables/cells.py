@@ -63,8 +63,10 @@ class Sheet:
     merged: tuple[MergedRange, ...] = field(default=())
     hidden_columns: frozenset[int] = frozenset()  # Column indexes from 0.
     pictures: int = 0  # The number of pictures in and over the cells. Pictures are not read.
+    is_oversized: bool = False  # True if the sheet has too many rows or columns, so that none was read.
     # The numbers of the rows that are known to be data, each with the columns whose text must be taken literally.
     verbatim: Mapping[int, frozenset[int]] = field(default_factory=dict)
+    heading_rows: frozenset[int] = frozenset()  # The numbers of the rows that are known to be headings.
     # The user's corrections of how the sheet is read. A later one overrides an earlier one.
     corrections: tuple[Correction, ...] = ()
 

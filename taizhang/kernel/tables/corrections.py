@@ -99,9 +99,10 @@ def name_column(column: int) -> str:
 
 
 def list_roles(sheet: Sheet) -> dict[int, Role]:
-    """Return the roles that the user gave to rows, by their numbers from 1."""
+    """Return the roles that the user gave to rows, and those of `Sheet.heading_rows`, by their numbers from 1."""
     of_rows = (correction for correction in sheet.corrections if correction.name == "row")
-    return {number: Role(correction.value) for correction in of_rows for number in correction.rows}
+    given = {number: Role(correction.value) for correction in of_rows for number in correction.rows}
+    return dict.fromkeys(sheet.heading_rows, Role.HEADING) | given
 
 
 def find_sheet_answer(sheet: Sheet, name: str) -> str:

@@ -6,7 +6,8 @@ row that is clearly not data is *left out*. An uncertain one stays an entry, but
 `check_edges` learns the usual *kind* of cell in each column (text, number or percentage) from the *full* entries, which
 have several cells. It then examines the last entries from the bottom up, and the first entry. For example, a last row
 with only 制表：张三 (“prepared by: Zhang San”) is a signature, and a first row labelled 单价 (“unit price”) describes
-the columns. `check_first_rows` instead uses the stated totals as evidence.
+the columns. A few words below a blank row are *stray*: they are left out, and the user is asked about them
+(`left_rows.py`). `check_first_rows` instead uses the stated totals as evidence.
 
 An entry that is `known` is certainly data (see `rows.Entry`), and is never left out here.
 """
@@ -16,7 +17,8 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
-from itertools import takewhile
+from itertools import pairwise, takewhile
+from statistics import median_high
 from typing import Any
 
 from taizhang.kernel.tables.cells import Percent, filled
@@ -31,6 +33,7 @@ from taizhang.kernel.tables.vocabulary import plain_heading, says_nothing
 # How many entries are sampled to learn a column's type, and how many lines at an edge are examined.
 SAMPLED = 200
 MOST_LINES = 50
+MOST_STRAY_CELLS = 3
 # The label of a row whose values apply to the rows below it, such as a unit price.
 MEASURE = re.compile(r".{0,2}(?:单价|定价|标准|权重|分值|满分|系数|定额|栏次)")
 LABELLED = re.compile(r"\s*[^\d:：]{1,10}[:：]")
@@ -55,6 +58,9 @@ def check_edges(table: Table, numbering: Collection[str]) -> None:
     unused = _list_unused_sections(table, below)
     table.sections = {number: name for number, name in table.sections.items() if number not in unused}
     table.leave_out([*above, *below, *unused])
+    if full and (stray := _list_stray_rows(table, full)):
+        table.stray = stray
+        table.leave_out(stray)
     unlike = (entry.number for entry in table.entries[-MOST_LINES:] if _is_unlike(entry, kinds))
     table.doubtful = sorted({*table.doubtful, *unlike})
 
@@ -117,6 +123,22 @@ def _list_lines_below(table: Table, full: Sequence[Entry], kinds: Mapping[str, s
     return lines
 
 
+def _list_stray_rows(table: Table, full: Sequence[Entry]) -> list[int]:
+    """Return the numbers of the rows with only a few texts that follow a blank row, up to the next ordinary entry."""
+    most_cells = min(MOST_STRAY_CELLS, median_high(len(entry.cells) for entry in full) // 2)
+    stray = []
+    follows_gap = False
+    for before, entry in pairwise(table.entries):
+        # Blank rows have no role.
+        follows_gap |= any(number not in table.roles for number in range(before.number + 1, entry.number))
+        is_nearly_empty = len(entry.cells) + len(entry.written) <= most_cells
+        if follows_gap and is_nearly_empty and not entry.known and _has_only_texts(table, entry):
+            stray.append(entry.number)
+        else:
+            follows_gap = False
+    return stray
+
+
 def _list_unusual_tail(table: Table, after: int, kinds: Mapping[str, str], *, labels_are_usual: bool) -> list[Entry]:
     """List the last entries of `table` that do not look like data, from the bottom up.
 
@@ -159,6 +181,12 @@ def _is_lone(table: Table, entry: Entry) -> bool:
     """Return whether a row has only one filled cell, which holds text."""
     cells = [cell for _column, cell in filled(table.sheet.rows[entry.number - 1])]
     return len(cells) == len(entry.cells) == 1 and all(_find_kind(cell) == TEXT for cell in entry.cells.values())
+
+
+def _has_only_texts(table: Table, entry: Entry) -> bool:
+    """Return whether a row has at most `MOST_STRAY_CELLS` filled cells, read or not, and all of them hold text."""
+    kinds = [_find_kind(cell) for column, cell in filled(table.sheet.rows[entry.number - 1]) if column in table.span]
+    return len(kinds) <= MOST_STRAY_CELLS and set(kinds) == {TEXT}
 
 
 def _is_labelled(entry: Entry) -> bool:

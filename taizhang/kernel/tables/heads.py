@@ -79,7 +79,9 @@ def read_head(sheet: Sheet, rows: range, headings: Headings | None) -> Head:
         columns = _find_items(parts, headings)
     else:
         for column, title in enumerate(titles):
-            if title and column not in sheet.hidden_columns:
+            # `rows` is empty if the user has said that the first row is data.
+            is_used = bool(title) if rows else has_cells(sheet.rows[rows.stop :], column)
+            if is_used and column not in sheet.hidden_columns:
                 columns[str(column)] = (column,)
     # A row of units takes no part in titles or matching, but is added to the parts so that `Head.unit` finds it.
     if has_units:

@@ -6,7 +6,7 @@ asks the user about the rows that it returns. Rows that are hidden, or whose rol
 `_Pattern` learns from the last entries how long the texts in each column are, and their *shapes*: which cells of a row
 are merged sideways. A left-out row is *missed* if it is no remark or signature, has content of its own, and either
 continues the running numbers or resembles the entries. For example, a left-out row numbered 13, with a new name,
-directly below entry 12 is missed.
+directly below entry 12 is missed. The rows in `Table.stray` always are.
 """
 
 import re
@@ -56,7 +56,7 @@ def list_missed_rows(table: Table) -> list[int]:
     pattern = _Pattern(table)
     for number in sorted(numbers):
         pattern.compare(number)
-    return pattern.missed
+    return sorted({*pattern.missed, *numbers.intersection(table.stray)})
 
 
 class _Pattern:

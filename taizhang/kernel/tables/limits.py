@@ -21,6 +21,18 @@ MARKS = (
 )
 
 
+class SheetTooLarge(Refused):
+    """The refusal of a sheet with too many rows or columns."""
+
+    def name_sheet(self, name: str) -> Refused:
+        """Return this refusal for the sheet `name` of a workbook, whose other sheets may be all that is needed."""
+        rule = N_("The sheet “{name}” has more than {most} columns.")
+        if self.code == "imports.rows":
+            rule = N_("The sheet “{name}” has more than {most} rows.")
+        remedy = N_("If you do not need it, hide it. Otherwise delete what lies beyond its list, or split it.")
+        return Refused(rule, remedy, code=self.code, name=name, **self.values)
+
+
 def check_size(path: Path) -> None:
     """Refuse a file that is larger than `MOST_BYTES`."""
     if path.stat().st_size > MOST_BYTES:
@@ -36,9 +48,9 @@ def refuse_empty() -> Refused:
     )
 
 
-def too_many_rows() -> Refused:
+def too_many_rows() -> SheetTooLarge:
     """Return the refusal of a file with more rows than one import takes."""
-    return Refused(
+    return SheetTooLarge(
         N_("This file has more than {most} rows. You can import up to {most} rows at a time."),
         N_("If the list is shorter, delete all rows below it. Otherwise split it, for example by street."),
         code="imports.rows",
@@ -46,9 +58,9 @@ def too_many_rows() -> Refused:
     )
 
 
-def too_many_columns() -> Refused:
+def too_many_columns() -> SheetTooLarge:
     """Build the refusal of a sheet with more than `MOST_COLUMNS` columns."""
-    return Refused(
+    return SheetTooLarge(
         N_("This sheet has more than {most} columns. You can import up to {most} columns at a time."),
         N_("Remove the columns you do not need, including empty ones."),
         code="imports.columns",

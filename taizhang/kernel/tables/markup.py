@@ -1,6 +1,6 @@
 """Validate the parts of an .xlsx workbook, and read hidden rows, errors, formats and pictures from its XML.
 
-Each part is unpacked once, in chunks that are not kept. Cells beyond the row and column limits are refused.
+Each part is unpacked once, in chunks that are not kept. A cell beyond the row or column limit ends that.
 
 A *part* is a file within the workbook's ZIP archive. `check_parts` refuses macros, and `read_marks` returns a
 `SheetMarks` for each sheet. The cell values themselves are read elsewhere.
@@ -24,7 +24,7 @@ from taizhang.kernel.file_formats.archives import Archive, UnreadableArchive
 from taizhang.kernel.tables.cells import NO_VALUE
 from taizhang.kernel.tables.format_codes import BUILT_IN
 from taizhang.kernel.tables.formats import EPOCH, EPOCH_OF_1904, is_general
-from taizhang.kernel.tables.limits import CHUNK, MOST_COLUMNS, MOST_ROWS, too_many_columns, too_many_rows
+from taizhang.kernel.tables.limits import CHUNK, MOST_COLUMNS, MOST_ROWS, SheetTooLarge, too_many_columns, too_many_rows
 
 OVERLAP = 512  # How many bytes consecutive chunks share, so that no cell is cut in two.
 # In bytes. The list of styles can be large, because it grows whenever sheets are copied between workbooks.
@@ -89,6 +89,7 @@ class SheetMarks:
     zeros: set[tuple[int, int]] = field(default_factory=set)  # The cells whose formula has the value 0.
     calculated: bool = False  # True if any formula has a value other than 0.
     epoch: datetime = EPOCH
+    excess: SheetTooLarge | None = None  # The refusal of a filled cell beyond the limits. Nothing else is then known.
 
 
 def check_parts(packed: Archive) -> None:
@@ -111,6 +112,10 @@ def read_marks(packed: Archive) -> list[SheetMarks]:
     marks = {name.lower(): _read_part(packed, name, styles) for name in packed.sizes}
     names = list(_sheet_parts(packed))
     sheets = [marks.get(name.lower(), SheetMarks()) for name in names]
+    # The reader of values may still take one of the other parts for a sheet.
+    for name in marks.keys() - set(map(str.lower, names)):
+        if excess := marks[name].excess:
+            raise excess
     epoch = _read_epoch(packed)
     for name, sheet in zip(names, sheets, strict=True):
         sheet.drawn = _count_pictures(packed, name)
@@ -127,23 +132,25 @@ def _read_part(packed: Archive, name: str, styles: Mapping[bytes, str]) -> Sheet
     before = b""
     for chunk in packed.read_chunks(name):
         text = before + chunk
-        _refuse_far(text)
+        if excess := _find_excess(text):
+            return SheetMarks(excess=excess)
         _note_marks(text, marks, styles)
         before = chunk[-OVERLAP:]
     return marks
 
 
-def _refuse_far(text: bytes) -> None:
-    """Refuse a chunk of XML that has a filled cell beyond the limits on rows and columns."""
+def _find_excess(text: bytes) -> SheetTooLarge | None:
+    """Return the refusal of a chunk of XML that has a filled cell beyond the limits on rows and columns, or None."""
     if not FAR.search(text) and not OTHERWISE.search(text):
-        return
+        return None
     for match in FILLED.finditer(text):
         if column_number(match[1]) >= MOST_COLUMNS:
-            raise too_many_columns()
+            return too_many_columns()
         if int(match[2]) > MOST_ROWS + 1:
-            raise too_many_rows()
+            return too_many_rows()
     if any(int(row_match[1]) > MOST_ROWS + 1 for row_match in UNNAMED.finditer(text)):
-        raise too_many_rows()
+        return too_many_rows()
+    return None
 
 
 def _note_marks(text: bytes, marks: SheetMarks, styles: Mapping[bytes, str]) -> None:

@@ -2,13 +2,14 @@
 
 import io
 import struct
+from functools import partial
 from typing import IO, Any
 
 from taizhang.kernel.tables.cells import CellError, MergedRange, Sheet
 from taizhang.kernel.tables.format_codes import BUILT_IN
 from taizhang.kernel.tables.formats import EPOCH, EPOCH_OF_1904, apply_format
 from taizhang.kernel.tables.limits import damaged, locked
-from taizhang.kernel.tables.rectangles import build_rectangle
+from taizhang.kernel.tables.rectangles import build_rectangle, read_sheet
 
 # Excel encrypts a workbook that is only protected against changes with this password, and opens it without asking
 # ([MS-OFFCRYPTO], 2.4.2.3).
@@ -26,7 +27,10 @@ def read_workbook(file: IO[bytes]) -> list[Sheet]:
     try:
         book = _open(content)
         codes = [_find_code(book, style.format_key) for style in book.xf_list]
-        return [_read_sheet(book, sheet, codes) for sheet in book.sheets()]
+        return [
+            read_sheet(sheet.name, partial(_read_cells, book, sheet, codes), hidden=sheet.visibility != 0)
+            for sheet in book.sheets()
+        ]
     except (xlrd.XLRDError, xlrd.compdoc.CompDocError, struct.error) as broken:
         raise damaged() from broken
     except (OSError, ValueError, IndexError, AssertionError, KeyError, TypeError, OverflowError) as broken:
@@ -75,12 +79,11 @@ def _find_code(book: Any, key: int) -> str:
     return code if code and code != std_format_strings.get(key) else BUILT_IN.get(key, "")
 
 
-def _read_sheet(book: Any, sheet: Any, codes: list[str]) -> Sheet:
+def _read_cells(book: Any, sheet: Any, codes: list[str]) -> Sheet:
     rows = ([_read_cell(book, cell, codes) for cell in sheet.row(number)] for number in range(sheet.nrows))
     return Sheet(
         sheet.name,
         build_rectangle(rows),
-        hidden=sheet.visibility != 0,
         hidden_rows=frozenset(number + 1 for number, info in sheet.rowinfo_map.items() if info.hidden),
         merged=tuple(MergedRange(top, left, bottom - 1, right - 1) for top, bottom, left, right in sheet.merged_cells),
         hidden_columns=frozenset(number for number, info in sheet.colinfo_map.items() if info.hidden),

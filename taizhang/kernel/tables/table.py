@@ -44,6 +44,7 @@ class Table:
     shared: list[int] = field(default_factory=list)  # The rows in which a number is merged with the row above.
     # The entries that may not be data, such as possible totals and lone texts.
     doubtful: list[int] = field(default_factory=list)
+    stray: list[int] = field(default_factory=list)  # The nearly empty rows below a gap. They are left out.
     # The user's corrections of columns, keyed by the correction's name and the column.
     choices: dict[tuple[str, int], str] = field(default_factory=dict)
     # The answer keys under which the user gave those corrections.

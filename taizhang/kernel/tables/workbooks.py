@@ -67,9 +67,10 @@ def _read_repacked(file: IO[bytes]) -> list[Sheet]:
     with open_repacked(file) as archive:
         marks = read_marks(archive)
     file.seek(0)
-    sheets = read_values(file)
+    sheets = read_values(file, marks)
     for sheet, mark in zip(sheets, marks, strict=False):
-        _apply_marks(mark, sheet)
+        if not sheet.is_oversized:
+            _apply_marks(mark, sheet)
         if sum(len(read_sheet.rows) * len(read_sheet.rows[0]) for read_sheet in sheets if read_sheet.rows) > MOST_CELLS:
             raise too_large_unpacked()  # A single value in a far corner makes a sheet of five million cells.
     return sheets

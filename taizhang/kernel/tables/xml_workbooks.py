@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
+from functools import partial
 from typing import IO, Any
 
 from lxml import etree
@@ -9,7 +10,7 @@ from lxml import etree
 from taizhang.kernel.tables.cells import CellError, MergedRange, Sheet
 from taizhang.kernel.tables.formats import apply_format
 from taizhang.kernel.tables.limits import MOST_COLUMNS, MOST_ROWS, damaged, too_many_columns, too_many_rows
-from taizhang.kernel.tables.rectangles import build_rectangle
+from taizhang.kernel.tables.rectangles import build_rectangle, read_sheet
 
 NAMESPACE = "urn:schemas-microsoft-com:office:spreadsheet"
 SS = f"{{{NAMESPACE}}}"
@@ -44,6 +45,12 @@ def read_workbook(file: IO[bytes]) -> list[Sheet]:
 
 
 def _read_sheet(sheet: Any, formats: Mapping[str, str]) -> Sheet:
+    name = sheet.get(f"{SS}Name", "")
+    is_hidden = sheet.findtext("{*}WorksheetOptions/{*}Visible", "SheetVisible") != "SheetVisible"
+    return read_sheet(name, partial(_read_cells, name, sheet, formats), hidden=is_hidden)
+
+
+def _read_cells(name: str, sheet: Any, formats: Mapping[str, str]) -> Sheet:
     rows = list[list[Any]]()
     merged = list[MergedRange]()
     hidden = set[int]()
@@ -56,13 +63,12 @@ def _read_sheet(sheet: Any, formats: Mapping[str, str]) -> Sheet:
             if column >= MOST_COLUMNS:
                 raise too_many_columns()
             rows[-1] += [*[""] * (column - len(rows[-1])), _read_cell(cell, formats)]
-            across, down = (_read_count(cell, name) for name in ("MergeAcross", "MergeDown"))
+            across, down = (_read_count(cell, span) for span in ("MergeAcross", "MergeDown"))
             if across or down:
                 merged.append(
                     MergedRange(number, column, min(number + down, MOST_ROWS), min(column + across, MOST_COLUMNS))
                 )
-    is_hidden = sheet.findtext("{*}WorksheetOptions/{*}Visible", "SheetVisible") != "SheetVisible"
-    return Sheet(sheet.get(f"{SS}Name", ""), build_rectangle(rows), is_hidden, frozenset(hidden), tuple(merged))
+    return Sheet(name, build_rectangle(rows), hidden_rows=frozenset(hidden), merged=tuple(merged))
 
 
 def _number(elements: Iterator[Any], span: str) -> Iterator[tuple[int, Any]]:

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from taizhang.kernel.tables.cells import MergedRange, Percent
+from taizhang.kernel.tables.left_rows import list_missed_rows
 from taizhang.kernel.tables.sheets import find_tables, outline_tables
 from taizhang.kernel.tables.vocabulary import Item
 from tests.kernel.tables.helpers import HEADS, YARDS, both_ways, by_words, make_sheet, values
@@ -33,18 +34,15 @@ def test_lines_below_a_table_are_left_out_whatever_their_first_word(read, lines)
     assert (values(table), table.left_out) == (YARDS, list(range(5, 5 + len(lines))))
 
 
-@pytest.mark.parametrize(
-    ("rows", "doubtful"),
-    [
-        ([["丁院"]], []),
-        ([["丁院", "未报"]], []),
-        ([["小计", 350], ["丁院", 7], ["戊院"]], []),
-        ([[], ["丁院"]], [6]),
-    ],
-)
-def test_a_last_row_that_may_be_an_entry_stays_one(rows, doubtful):
+@pytest.mark.parametrize("rows", [[["丁院"]], [["丁院", "未报"]], [["小计", 350], ["丁院", 7], ["戊院"]]])
+def test_a_last_row_that_may_be_an_entry_stays_one(rows):
     table = outline(HEADS, *YARDS, *rows)
-    assert (values(table)[-1], table.doubtful) == (rows[-1], doubtful)
+    assert (values(table)[-1], table.doubtful) == (rows[-1], [])
+
+
+def test_a_few_words_below_a_gap_are_asked_about_wherever_they_stand():
+    table = outline(HEADS, *YARDS, [], ["丁院"], ["戊院"], ["己院", 7], [], ["庚院"])
+    assert (values(table), list_missed_rows(table)) == ([*YARDS, ["己院", 7]], [6, 7, 10])
 
 
 def test_a_line_across_the_table_without_rows_below_it_is_no_section():

@@ -4,6 +4,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from django.utils.translation import gettext
+
 from taizhang.core.import_questions import Answers, answers_of
 from taizhang.domain.imports.files import sheet_cache
 from taizhang.domain.imports.files.storage import unpack_files
@@ -19,6 +21,12 @@ def load_sheets(path: Path, answers: Answers, file: str = "") -> list[Sheet]:
     `file` is the file's name if several were uploaded.
     """
     return correct_sheets(sheet_cache.find(path) or read_sheets(path), answers_of(file, answers))
+
+
+def describe_oversized_sheets(sheets: Sequence[Sheet]) -> Iterator[str]:
+    """Yield a note for each hidden sheet, or sheet of instructions, that was too large to be read."""
+    text = gettext("The sheet “%(name)s” is not read, as it has too many rows or columns.")
+    return (text % {"name": sheet.name} for sheet in sheets if sheet.is_oversized)
 
 
 @contextmanager
