@@ -1,9 +1,10 @@
-"""Build the blueprint of an exam paper so that it is worth 100 marks, whatever questions it has."""
+"""Build the blueprint of an exam paper from its questions, and scale it to 100 marks."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from decimal import ROUND_HALF_UP, Decimal
+from typing import NamedTuple
 
 from taizhang.kernel.questions.drawing import Part
 from taizhang.kernel.questions.question import QuestionKind
@@ -12,6 +13,14 @@ FULL_MARKS = 100
 HUNDREDTH = Decimal("0.01")
 # Seven questions cannot share 100 marks in hundredths. With this step, the error of a sum stays far below one.
 FINE_STEP = Decimal("0.000001")
+
+
+class MarkedQuestion(NamedTuple):
+    """A question of a bank, by its number, with its kind and the marks that it is worth."""
+
+    number: int
+    kind: QuestionKind
+    marks: Decimal
 
 
 def add_marks(marks: Iterable[Decimal]) -> Decimal:
@@ -26,15 +35,20 @@ def scale_parts(parts: Sequence[Part]) -> tuple[Part, ...]:
     return tuple(replace(part, marks=Decimal(f"{marks:f}")) for part, marks in zip(parts, scaled, strict=True))
 
 
-def choose_parts(kinds: Iterable[QuestionKind], most: int) -> tuple[Part, ...]:
-    """Build an exam paper's parts from the `kinds` of the available questions, at one mark each.
+def choose_parts(questions: Iterable[MarkedQuestion], most: int) -> tuple[Part, ...]:
+    """Build an exam paper's parts from the available `questions`, one for each kind and number of marks.
 
-    If there are more than `most` questions, each kind gets a proportional share.
+    If there are more than `most` questions, each part gets a proportional share.
     """
-    ordered = sorted(kinds, key=list(QuestionKind).index)
+    ordered = sorted(questions, key=lambda question: (list(QuestionKind).index(question.kind), question.marks))
     count = min(most, len(ordered))
-    chosen = Counter(ordered[(2 * place + 1) * len(ordered) // (2 * count)] for place in range(count))
-    return tuple(Part(kind, number, Decimal(1)) for kind, number in chosen.items())
+    chosen = (ordered[(2 * place + 1) * len(ordered) // (2 * count)] for place in range(count))
+    parts = []
+    for (kind, marks), drawn in Counter((question.kind, question.marks) for question in chosen).items():
+        of_kind = [question for question in ordered if question.kind is kind]
+        numbers = tuple(question.number for question in of_kind if question.marks == marks)
+        parts.append(Part(kind, drawn, marks, numbers=numbers if len(numbers) < len(of_kind) else ()))
+    return tuple(parts)
 
 
 def count_needed_answers(parts: Sequence[Part], pass_mark: Decimal) -> int | None:

@@ -4,5 +4,5 @@ Begin with `question.py`, which defines a question. `sheets.py` reads workbooks,
 and `drawing.py` draws the questions of a paper.
 
 Other packages import those four, and `marks.py`, `answers.py`, `columns.py`, `tables.py`, `doubles.py`,
-`references.py`, `stems.py` and `options.py`.
+`references.py`, `scores.py`, `stems.py` and `options.py`.
 """

@@ -50,6 +50,9 @@ DETAILS = (
     Item("checked_by", "审核人"),
     Item("model_written", "模型编写"),
 )
+MARKS = Item(
+    "marks", "分值", ("分数", "题目分值", "试题分值", "试题分数", "每题分值", "每题分数", "满分", "Marks", "Points")
+)
 NUMBER = Item("number", "序号", ("题号", "编号"))
 KIND = Item("kind", "题型", ("题目类型", "试题类型", "类型", "题目类别", "题类", "題型", "Type", "Kind"))
 TEXT = Item("text", "题目", TEXTS, several=True)
@@ -60,7 +63,7 @@ TOGETHER = Item(
     ("备选项", "可选项", "选项内容", "备选答案", "答案选项", "试题选项", "题目选项", "Options"),
     several=True,
 )
-COLUMNS = (TEXT, NUMBER, KIND, RIGHT, TOGETHER, *OPTIONS, *FLAGS.values(), *BLANKS, *DETAILS)
+COLUMNS = (TEXT, NUMBER, KIND, RIGHT, TOGETHER, *OPTIONS, *FLAGS.values(), *BLANKS, *DETAILS, MARKS)
 HEADINGS = Headings(COLUMNS)
 # A table needs one of these columns beside its questions.
 ANSWERING = frozenset({"answer", "options", "B", "blank-1", "kind"})

@@ -37,19 +37,23 @@ class Part:
     count: int
     marks: Decimal
     chapter: str = ""
+    numbers: tuple[int, ...] = ()  # If given, only the questions with these numbers in the bank are drawn.
 
     @classmethod
     def from_plain(cls, plain: Mapping[str, Any]) -> Self:
         """Restore a blueprint line from the JSON that `plain` returned."""
-        return cls(QuestionKind(plain["kind"]), plain["count"], Decimal(plain["marks"]), plain["chapter"])
+        numbers = tuple(plain.get("numbers", ()))
+        return cls(QuestionKind(plain["kind"]), plain["count"], Decimal(plain["marks"]), plain["chapter"], numbers)
 
     def plain(self) -> dict[str, Any]:
         """Convert this part of an exam paper's blueprint to a dictionary for JSON."""
-        return {"kind": self.kind.value, "count": self.count, "marks": str(self.marks), "chapter": self.chapter}
+        plain = {"kind": self.kind.value, "count": self.count, "marks": str(self.marks), "chapter": self.chapter}
+        return {**plain, "numbers": list(self.numbers)} if self.numbers else plain
 
-    def fits(self, question: Question) -> bool:
-        """Check whether `question` has the kind and chapter that this blueprint line asks for."""
-        return question.kind is self.kind and self.chapter in {"", question.chapter}
+    def fits(self, pooled: PooledQuestion) -> bool:
+        """Check whether a question has the kind, chapter and number that this blueprint line asks for."""
+        is_named = not self.numbers or pooled.number in self.numbers
+        return is_named and pooled.question.kind is self.kind and self.chapter in {"", pooled.question.chapter}
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +131,7 @@ def draw_paper(
     left = [pooled for _hash, pooled in list_ranks(pool, seed, candidate)]
     drawn: dict[int, list[PooledQuestion]] = {}
     for place, part in sorted(enumerate(parts), key=lambda placed: not placed[1].chapter):
-        drawn[place] = [pooled for pooled in left if part.fits(pooled.question)][: part.count]
+        drawn[place] = [pooled for pooled in left if part.fits(pooled)][: part.count]
         if len(drawn[place]) < part.count:
             raise Refused(
                 N_(

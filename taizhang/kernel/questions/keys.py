@@ -51,6 +51,7 @@ class PaperSection:
     drafts: list[Draft]
     chapter: str = ""
     legend: Mapping[str, str] = field(default_factory=dict)
+    scoring: str = ""  # The words that may give the marks of its questions.
 
 
 @dataclass(slots=True)

@@ -61,6 +61,7 @@ UNDERLINING = re.compile(f"[{OPENING}{CLOSING}]")
 # Matched after a place for an answer, in a text with all such places masked.
 WORDS_GO_ON = re.compile(r"\0*[”》]|[^\w\n]*+\w")
 SENTENCE_ENDS = ("。", "？", "?", "！", "!")
+BEHIND_GAP = (*SENTENCE_ENDS, ".", "．")
 
 
 def find_kind(words: str) -> QuestionKind | None:
@@ -123,6 +124,16 @@ def take_kind(text: str) -> tuple[str, QuestionKind | None]:
     return PLACE.sub(take, text).strip().removesuffix(" *").strip(), next(filter(None, kinds), None)
 
 
+def find_score_label(text: str) -> str:
+    """Return the label that states a question's score in its text, such as 5分 or 每空2分, or ""."""
+    for match in PLACE.finditer(text):
+        inner = (match[1] or "").replace(" ", "")
+        is_score = SCORE.fullmatch(inner) or (NAMED_KIND.fullmatch(inner) and inner.endswith("分"))
+        if is_score and not _is_within_sentence(match):
+            return inner
+    return ""
+
+
 def _is_within_sentence(match: re.Match[str]) -> bool:
     """Check whether the matched brackets are part of the sentence, as in 扣（2分）的是, and not a label to remove."""
     before = match.string[: match.start()][-1:]
@@ -134,10 +145,13 @@ def _is_within_sentence(match: re.Match[str]) -> bool:
     return after.isalnum() or after == "，" or (after == "。" and before in "是为扣得加")
 
 
-def read_marks(text: str, kind: QuestionKind | None, *, numbered: bool = False) -> MarkedText:
+def read_marks(
+    text: str, kind: QuestionKind | None, *, numbered: bool = False, has_choices: bool = False
+) -> MarkedText:
     """Extract the answers from the brackets and underlined parts of a question's text.
 
-    An answer that is removed from the middle of a sentence is replaced by a blank.
+    An answer that is removed from the middle of a sentence is replaced by a blank. If the question `has_choices`,
+    which complete its sentence, so is one before the closing full stop.
     """
     marked = MarkedText()
     end = 0
@@ -155,9 +169,10 @@ def read_marks(text: str, kind: QuestionKind | None, *, numbered: bool = False) 
             marked.remark = rest.strip(" ，,。（()）")
             end = len(text)
             break
-        # A place leaves a gap if the sentence needs one. A single place at the end of a choice question just vanishes.
-        is_one_of_several = marked.places > 1 and not marked.text.rstrip().endswith(SENTENCE_ENDS)
-        marked.text += GAP if kind is QuestionKind.BLANK or is_one_of_several or WORDS_GO_ON.match(masked, end) else ""
+        # A place leaves a gap if it is part of the sentence. One that only follows the sentence vanishes.
+        is_unfinished = not marked.text.rstrip().endswith(SENTENCE_ENDS)
+        is_within = is_unfinished and (marked.places > 1 or (has_choices and rest.lstrip().startswith(BEHIND_GAP)))
+        marked.text += GAP if kind is QuestionKind.BLANK or is_within or WORDS_GO_ON.match(masked, end) else ""
     marked.text = UNDERLINING.sub("", marked.text + text[end:]).strip()
     return marked
 

@@ -66,6 +66,7 @@ from taizhang.kernel.questions.paragraphs import (
     split_line,
 )
 from taizhang.kernel.questions.question import Draft, ParsedQuestions, QuestionKind, QuestionLocation
+from taizhang.kernel.questions.scores import find_rate, share_marks
 from taizhang.kernel.questions.tables import QuestionTable, find_question_tables, has_question_headings
 from taizhang.kernel.questions.written import ANSWERED, OPTIONS, TEXT, QuestionInProgress
 from taizhang.kernel.tables.cells import Sheet
@@ -333,6 +334,7 @@ class _Level(NamedTuple):
     style: str  # How the title is numbered.
     kind: QuestionKind | None
     chapter: str
+    title: str
 
 
 class _Outline:
@@ -355,7 +357,8 @@ class _Outline:
         style, numeral = _read_numbering(part)
         self._enter(_read_level(style, title, is_kind=is_kind))
         kind = find_kind(title) if is_kind else self._find_kind()
-        return PaperSection(numeral, NOTE.sub("", line), kind, [], self._find_chapter(), find_legend(line))
+        scoring = next((level.title for level in reversed(self._levels) if find_rate(level.title)), title)
+        return PaperSection(numeral, NOTE.sub("", line), kind, [], self._find_chapter(), find_legend(line), scoring)
 
     def _enter(self, level: _Level) -> None:
         """Push a title, closing the previous title of the same style and all within it, as 第二章 closes 第一章."""
@@ -394,7 +397,7 @@ def _read_level(style: str, title: str, *, is_kind: bool) -> _Level:
     # Without 题, a word such as 判断 in 形势判断与分析 belongs to the name of a chapter.
     kind = find_kind(title) if is_kind or "题" in title else None
     chapter = "" if is_kind or kind else NOTE.sub("", title)
-    return _Level(style, kind or take_kind(title)[1], chapter)
+    return _Level(style, kind or take_kind(title)[1], chapter, title)
 
 
 class _Paper:
@@ -420,6 +423,8 @@ class _Paper:
         if not self._take_line(line, ahead[0]):
             self._reading.left_out.append(str(line))
             section = self._sections[-1]
+            if section.title and not section.drafts and find_rate(line):
+                section.scoring = str(line)
             # Unused text in a section on cases (案例) or materials (材料) is the case on which its questions depend.
             self._has_case |= section.kind is QuestionKind.SHORT and bool(CASE_PART.search(section.title))
         elif self._open and not self._open.count_line(line):
@@ -458,11 +463,14 @@ class _Paper:
         last = self._sections[-1]
         self._keyed = len(self._sections)
         self._open = None
-        self._sections.append(PaperSection(last.numeral, last.title, last.kind, [], last.chapter))
+        rate = last.scoring if find_rate(last.scoring) else ""
+        self._sections.append(PaperSection(last.numeral, last.title, last.kind, [], last.chapter, scoring=rate))
 
     def finish(self) -> ParsedQuestions:
         """Validate all the collected drafts, and return the paper's questions and faults."""
         _arrange_options(self._written)
+        for section in self._sections:
+            share_marks(section.drafts, section.scoring)
         self._reading.settle((draft for section in self._sections for draft in section.drafts), resolve_question)
         return self._reading
 

@@ -43,7 +43,8 @@ REMARKS = {  # Keyed by the detail that the label introduces. Those under "" are
     "chapter": "章节",
     "kind": "题型|题目类型",
     "options": "选项",
-    "": "考点|难度|难易程度|难易度|知识点|分值|分数|得分|标签|我的答案|你的答案|您的答案",
+    "marks": "分值|分数",
+    "": "考点|难度|难易程度|难易度|知识点|得分|标签|我的答案|你的答案|您的答案",
 }
 REMARK_LABELS = {
     key: re.compile(rf"[【\[（(]\s*(?:{words})\s*(?:[】\]）)]\s*[:：]?|[:：])|(?:{words})\s*[:：]")

@@ -13,7 +13,7 @@ from typing import Any
 
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.questions.answers import other_kind_error
-from taizhang.kernel.questions.columns import BLANKS, DETAILS, FLAGS
+from taizhang.kernel.questions.columns import BLANKS, DETAILS, FLAGS, MARKS
 from taizhang.kernel.questions.limits import LONGEST_LINE, long_line_error, shorten_gaps
 from taizhang.kernel.questions.lines import StyledLine, Styles
 from taizhang.kernel.questions.marks import LETTERS, OTHER_KINDS, find_kind, find_legend, find_truth, is_choice
@@ -69,13 +69,15 @@ class QuestionRow:
         draft.number = int(number) if number.isdecimal() and len(number) < 5 else None
         if running and int(running[1]) == draft.number:
             draft.text = text[running.end() :]
-        draft.details = {item.key: self.read(item.key) for item in DETAILS}
+        draft.details = {item.key: self.read(item.key) for item in (*DETAILS, MARKS)}
         draft.legend = find_legend(self._head.title("answer"))
         try:
             self._require_readable(named)
             self._add_options(draft)
             self._add_answers(draft)
             _rearrange(draft)
+            if len(draft.options) == 1 and self.read("A") and self._head.title("answer") and not draft.stated_answers:
+                raise _other_table_error(self._head.first + 1)
         except Refused as refused:
             draft.problem = refused
         return draft
@@ -184,6 +186,15 @@ def _unlettered_error(title: str) -> Refused:
         N_("Head all options 选项A, 选项B and so on, and give the letter of the right one."),
         code="questions.unlettered",
         title=title,
+    )
+
+
+def _other_table_error(heading_row: int) -> Refused:
+    return Refused(
+        N_("Read by the headings in row {row}, this question has one option and no answer."),
+        N_("If it belongs to another table, mark the first row of that table as headings."),
+        code="questions.options",
+        row=heading_row,
     )
 
 

@@ -114,7 +114,8 @@ def _is_blank(draft: Draft) -> bool:
 
 
 def _take_brackets(draft: Draft) -> None:
-    marked = read_marks(draft.text, draft.kind, numbered=draft.numbered)
+    has_choices = any(find_truth(option) is None for option in draft.options)
+    marked = read_marks(draft.text, draft.kind, numbered=draft.numbered, has_choices=has_choices)
     draft.text = marked.text
     draft.stated_answers += ["\n".join(marked.answers)] if marked.answers else []
     if marked.remark:

@@ -11,6 +11,7 @@ kind of the questions below it. Row numbers count from 1, whereas `head.first` a
 from bisect import bisect
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 
 from taizhang.kernel.questions.columns import COLUMNS, HEADINGS, are_enough
 from taizhang.kernel.questions.limits import TABLE_LIMITS, check_cells
@@ -19,8 +20,9 @@ from taizhang.kernel.questions.options import split_options
 from taizhang.kernel.questions.paragraphs import KIND_LINE, PART
 from taizhang.kernel.questions.question import Draft, QuestionKind, QuestionLocation
 from taizhang.kernel.questions.rows import QuestionRow, list_options
+from taizhang.kernel.questions.scores import share_marks
 from taizhang.kernel.tables.cells import Sheet, filled, shown_text
-from taizhang.kernel.tables.corrections import Role, list_roles
+from taizhang.kernel.tables.corrections import Role, is_set_aside, list_roles
 from taizhang.kernel.tables.head_rows import SOUGHT_ROWS
 from taizhang.kernel.tables.sheets import find_tables
 from taizhang.kernel.tables.table import Table
@@ -30,6 +32,7 @@ ASKING = ("text", "answer", "options", "A", "blank-1")  # A row without any of t
 TOTALS = ("合计", "总计", "小计")
 TITLE_CELLS = 2
 LONGEST_TITLE = 20  # The most characters in a title that names no kind of question.
+LONGEST_HEADING = 6  # The most characters in an unknown heading beside known ones.
 LONGEST_LABEL = 200  # The most characters in a heading, or in a title with its instructions.
 
 
@@ -59,6 +62,8 @@ class QuestionTable:
                 self.drafts[number] = drafts[-1]
             elif role is not Role.HEADING and number not in titles:
                 left_out += self._describe(number)
+        for start, titled in groupby(drafts, lambda draft: starts[bisect(starts, draft.place.number) - 1]):
+            share_marks(list(titled), _read_title(table.sheet, start) if start else "")
         return drafts
 
     def _describe(self, number: int) -> list[str]:
@@ -82,6 +87,7 @@ def find_question_tables(sheets: Sequence[Sheet]) -> list[QuestionTable]:
     A row with a question counts even if it looks like a note or a title.
     """
     keys = [item.key for item in COLUMNS]
+    sheets = list(map(_mark_headings, sheets))
     tables = find_tables(sheets, COLUMNS, NEEDED, keys)
     # These sheets repeat a merged cell in each of its rows, so their size is checked again.
     expanded_sheets = {table.sheet.name: table.sheet for table in tables}
@@ -92,6 +98,27 @@ def find_question_tables(sheets: Sequence[Sheet]) -> list[QuestionTable]:
     for table in tables:
         _leave_out_other_rows(table)
     return [QuestionTable(table) for table in tables]
+
+
+def _mark_headings(sheet: Sheet) -> Sheet:
+    """Return `sheet` with its rows of headings marked, if they differ, so that each begins a table of its own."""
+    if is_set_aside(sheet):
+        return sheet
+    starts = []
+    previous: list[str] = []
+    for number, row in enumerate(sheet.rows, start=1):
+        if _holds_headings(row) and (texts := list_texts(sheet, number)) != previous:
+            starts.append(number)
+            previous = texts
+    return replace(sheet, heading_rows=frozenset(starts)) if len(starts) > 1 else sheet
+
+
+def _holds_headings(row: Sequence[object]) -> bool:
+    """Check whether `row` has the headings of a question and its answer, and no sentence or number besides."""
+    cells = [cell for _column, cell in filled(row)]
+    if not all(isinstance(cell, str) and (len(cell) <= LONGEST_HEADING or _find_keys([cell])) for cell in cells):
+        return False
+    return {"text", "answer"} <= _find_keys(cells)
 
 
 def _mark_verbatim(sheet: Sheet, missed: set[tuple[str, int]]) -> Sheet:

@@ -19,7 +19,7 @@ BANK_DETAILS = ("valid_until", "checked_by_name", "model_written")
 class DuplicateQuestion:
     """The earlier occurrence of a duplicate question.
 
-    `row` is the question in the bank, or None if `first` came earlier in the same file.
+    `row` is the question in the bank, or None if `first` came earlier in the same file, or has been edited since.
     """
 
     row: Question | None
@@ -28,22 +28,30 @@ class DuplicateQuestion:
 
 
 def find_duplicate_questions(
-    rows: QuestionQuerySet, questions: Iterable[values.Question]
+    rows: QuestionQuerySet, questions: Iterable[values.Question], *, is_import: bool = True
 ) -> list[DuplicateQuestion | None]:
     """Return for each of `questions` its earlier duplicate in `rows` or in `questions`, or None.
 
-    Retired questions count too, so that an import does not bring them back.
+    Retired questions count too, so that an import does not bring them back. For an import, so does the wording with
+    which a since edited question arrived.
     """
-    seen: dict[object, tuple[Question | None, values.Question]] = {
-        identify(row.content): (row, row.content)
-        for row in rows.exclude(retired_at__isnull=False, imported_with__undone_at__isnull=False)
-    }
+    rows = rows.exclude(retired_at__isnull=False, imported_with__undone_at__isnull=False)
+    seen: dict[object, tuple[Question | None, values.Question]] = {}
+    if is_import:
+        seen = {identify(content): (None, content) for content in _list_imported_wordings(rows)}
+    seen |= {identify(row.content): (row, row.content) for row in rows}
     doubles: list[DuplicateQuestion | None] = []
     for question in questions:
         row, first = seen.get(identify(question), (None, None))
         doubles.append(DuplicateQuestion(row, has_same_answers(question, first), first) if first else None)
         seen.setdefault(identify(question), (None, question))
     return doubles
+
+
+def _list_imported_wordings(rows: QuestionQuerySet) -> Iterator[values.Question]:
+    """Yield the questions of each import, as its file had them, if one of its `rows` has been edited since."""
+    for offered in QuestionImport.objects.filter(pk__in=rows.filter(version__gt=1).values("imported_with")):
+        yield from (QuestionEntry.from_plain(read["entry"]).check() for read in offered.reading["questions"])
 
 
 def describe_lost_details(offered: QuestionImport) -> Iterator[str]:

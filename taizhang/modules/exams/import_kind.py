@@ -122,6 +122,7 @@ def list_meanings(reading: SheetReading) -> Options:
         "document": gettext("Document it rests on"),
         "clause": gettext("Clause"),
         "chapter": gettext("Chapter"),
+        columns.MARKS.key: gettext("Marks for the question"),
         "valid_until": gettext("Valid until"),
         "checked_by": gettext("Checked by"),
         "model_written": gettext("Written by a model"),

@@ -3,6 +3,7 @@
 import pytest
 
 from taizhang.kernel.questions.papers import read_paper
+from taizhang.kernel.questions.scores import read_score
 from taizhang.kernel.tables.cells import Sheet
 
 TERM = ("每届任期几年", ("2年", "3年", "5年"))
@@ -46,6 +47,25 @@ def test_a_choice_is_read_however_its_answer_is_marked(paper):
 def test_a_gap_within_a_sentence_stays_a_gap():
     [(_kind, text, _options, answers)] = read("1.支部书记由（ B ）选举产生，报上级批准。\nA.党小组会 B.党员大会")
     assert (text, answers) == ("支部书记由____选举产生，报上级批准。", ("B",))
+    closed = read("1.值班记录应当交给（ B ）。\nA.门卫 B.组长\n2.党费按月交纳（√）。\n3.任期三年（ ）。\n答案：对")
+    assert [each[1] for each in closed] == ["值班记录应当交给____。", "党费按月交纳。", "任期三年。"]
+
+
+@pytest.mark.parametrize(
+    ("title", "label", "marks"),
+    [
+        ("一、填空题（共2题，每小题2.5分，共5分）", "", ["2.5", "2.5"]),
+        ("一、填空题（每空2分）", "", ["4", "2"]),
+        ("一、填空题（2×3分）", "", ["3", "3"]),
+        ("一、填空题（10分）", "（7分）", ["3", "7"]),
+        ("一、填空题\n本大题每题4分。", "", ["4", "4"]),
+        ("一、填空题（每题4分）\n（一）党章知识", "\n分值：6", ["4", "6"]),
+        ("一、填空题", "", ["None", "None"]),
+    ],
+)
+def test_marks_come_from_a_question_or_from_its_title(title, label, marks):
+    reading = read_paper(f"{title}\n1.每（月）开（1）次会。\n2.任期（3）年。{label}".split("\n"))
+    assert [str(read_score(*settled)) for settled in reading.settled] == marks
 
 
 @pytest.mark.parametrize("answer", ["ACD", "A、C、D", "A,C,D", "a c d", "ＡＣＤ", "D C A"])

@@ -4,6 +4,7 @@ import pytest
 
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.questions.question import ParsedQuestions
+from taizhang.kernel.questions.scores import read_score
 from taizhang.kernel.questions.sheets import read_workbook
 from taizhang.kernel.tables.cells import MergedRange, Sheet
 from taizhang.kernel.tables.corrections import correct_sheets
@@ -36,6 +37,16 @@ TIMES = ("每月", "每季度", "每年")
 def test_a_choice_is_read_from_every_layout(rows):
     merged = (MergedRange(0, 1, 0, 3),) if rows[0][2] is None else ()
     assert read(*rows, merged=merged) == [CHOICE]
+
+
+def test_a_second_table_is_read_by_its_own_headings_or_named_as_the_cause():
+    choices = [("题目", "A", "B", "C", "答案", "分值"), ("多久一次？", *TIMES, "B", 2.5)]
+    words = [("问题", "答案", "", "", "", ""), ("图书角每周几开放", "周三", "", "", "", "")]
+    answered = ("short", "图书角每周几开放", (), ("周三",))
+    assert (read(*choices, *words), read(*words, *choices)) == ([CHOICE, answered], [answered, CHOICE])
+    reading = read_workbook([Sheet("题库", [*map(list, choices), ["考什么", "怎么答"], list(words[1])])]).reading
+    assert ["another table" in str(fault.refused) for fault in reading.faults] == [True, True]
+    assert str(read_score(*reading.settled[0])) == "2.5"
 
 
 HEAD = ("序号", "题型", "题目", "选项A", "选项B", "选项C", "选项D", "正确答案")

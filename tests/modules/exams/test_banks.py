@@ -57,6 +57,10 @@ def test_an_import_adds_what_is_new_and_its_undo_keeps_what_was_worked_on():
     assert [(row.text, bool(row.retired_at)) for row in bank.questions.all()[5:]] == [("党课要定期上。", True)]
     assert apply_import(offered=offered, by=SEED) == 2
     assert bank.questions.usable(SEED.on).count() == bank.questions.count() == 7
+    edited = bank.questions.get(number=7)
+    edit_question(question=edited, entry=replace(QuestionEntry.of(edited.content), text="党课每季度上。"), by=SEED)
+    again = offer_questions(bank=bank, file_name="题库.txt", reading=read_paper(FILE), by=SEED)
+    assert apply_import(offered=again, by=SEED) == 0
     exams.paper(bank)
     undo_import(offered=offered, by=SEED)
     assert (bank.questions.usable(SEED.on).count(), bank.questions.count()) == (5, 7)

@@ -1,4 +1,4 @@
-"""A file of questions becomes an exam of 100 marks in one flow."""
+"""A file of questions becomes an exam in one flow."""
 
 from datetime import date, timedelta
 from decimal import Decimal
@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from taizhang.core.retention import clear_expired
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.exams.blueprints import choose_parts, count_needed_answers, scale_parts
+from taizhang.kernel.exams.blueprints import MarkedQuestion, choose_parts, count_needed_answers, scale_parts
 from taizhang.kernel.exams.grading import Key
 from taizhang.kernel.questions.drawing import DrawnQuestion, Part
 from taizhang.kernel.questions.papers import read_paper
@@ -19,6 +19,7 @@ from taizhang.kernel.questions.question import QuestionKind
 from taizhang.modules.exams.actions.banks import add_questions, create_bank
 from taizhang.modules.exams.actions.file_exams import FileExamEntry, set_file_exam
 from taizhang.modules.exams.actions.imports import offer_questions
+from taizhang.modules.exams.drawing import draw_questions
 from taizhang.modules.exams.models import Bank, Exam, Paper, QuestionImport
 from taizhang.modules.exams.results import QuestionResult, SittingResult
 from tests.support.factories import exams
@@ -35,6 +36,10 @@ def mark(parts: tuple[Part, ...], right: int) -> SittingResult:
     return SittingResult(Exam(paper=Paper(blueprint=[part.plain() for part in parts]), pass_percent=60), [line] * right)
 
 
+def at_one_mark(kinds) -> list[MarkedQuestion]:
+    return [MarkedQuestion(number, kind, Decimal(1)) for number, kind in enumerate(kinds)]
+
+
 def offer(town, name: str) -> QuestionImport:
     bank = create_bank(organization=town.street, name=name, by=SEED)
     return offer_questions(bank=bank, file_name=f"{name}.txt", reading=read_paper(LINES), by=SEED)
@@ -42,7 +47,7 @@ def offer(town, name: str) -> QuestionImport:
 
 def test_any_number_of_questions_comes_to_100_and_three_fifths_of_them_pass():
     for count in range(1, 201):
-        parts = scale_parts(choose_parts(islice(cycle(QuestionKind), count), 200))
+        parts = scale_parts(choose_parts(at_one_mark(islice(cycle(QuestionKind), count)), 200))
         needed = -(-3 * count // 5)
         perfect = mark(parts, count)
         assert perfect.marks == perfect.exam.paper.full_marks == 100
@@ -58,7 +63,7 @@ def test_scaling_keeps_the_proportions_and_leaves_100_as_it_is():
 
 
 def test_of_too_many_questions_each_kind_gets_its_share():
-    parts = choose_parts([QuestionKind.TRUE_FALSE] * 100 + [QuestionKind.ONE] * 400, 50)
+    parts = choose_parts(at_one_mark([QuestionKind.TRUE_FALSE] * 100 + [QuestionKind.ONE] * 400), 50)
     assert [(part.kind, part.count) for part in parts] == [(QuestionKind.ONE, 40), (QuestionKind.TRUE_FALSE, 10)]
 
 
@@ -95,6 +100,21 @@ def test_a_file_is_sent_completed_and_published(town):
     assert office.post(preview, sent | {"ends_on": "2018-05-01"}).status_code == 422
     assert "60分（满分100），答对2题即合格" in office.post(preview, sent, follow=True).text
     assert office.post(preview, sent).url == reverse("exams:exam", args=[Exam.objects.get().pk])
+    assert office.get("/api/v1/exam-papers").status_code == 200
+
+
+def test_the_marks_of_a_file_are_kept_and_those_that_it_lacks_are_asked_for(town):
+    office = browser_of(town.street_officer)
+    lines = ["一、单选题（每题5分）", *LINES[:2], "二、简答题（共70分）", "1.任务是什么？（60分）", "答：学习。"]
+    lines += ["2.义务是什么？", "答：交党费。", "三、判断题", "1.党费按月交纳。（√）"]
+    file = SimpleUploadedFile("党务.txt", "\n".join(lines).encode())
+    preview = office.post(reverse("exams:from_word"), {"file": file}).url
+    sent = TERMS | {"organization": town.street.code, "purpose": "practice"}
+    refused = office.post(preview, sent)
+    assert refused.status_code == 422 and 'name="other_marks"' in refused.text
+    office.post(preview, sent | {"other_marks": "2.5"})
+    marks = {asked.question.text: str(asked.marks) for asked in draw_questions(Paper.objects.get())}
+    assert marks == {"任期几年？": "5", "党费按月交纳。": "2.5", "义务是什么？": "10", "任务是什么？": "60"}
     assert office.get("/api/v1/exam-papers").status_code == 200
 
 

@@ -65,7 +65,7 @@ def add_questions(
     lock_bank(bank)
     entries = [entry if isinstance(entry, QuestionEntry) else QuestionEntry.of(entry) for entry in questions]
     contents = [entry.check() for entry in entries]
-    doubles = find_duplicate_questions(bank.questions.all(), contents)
+    doubles = find_duplicate_questions(bank.questions.all(), contents, is_import=imported_with is not None)
     last = bank.questions.aggregate(last=Max("number", default=0))["last"]
     new = [(entry, content) for entry, content, double in zip(entries, contents, doubles, strict=True) if not double]
     rows = Question.objects.bulk_create(

@@ -17,6 +17,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.questions.answers import DETAILS
 from taizhang.kernel.questions.question import Draft, Fault, ParsedQuestions, Question
+from taizhang.kernel.questions.scores import read_score
 from taizhang.kernel.questions.stems import read_stem
 from taizhang.modules.exams.actions.banks import add_questions, create_bank, lock_bank
 from taizhang.modules.exams.actions.questions import correct_supplied_questions
@@ -173,7 +174,8 @@ def _describe(reading: ParsedQuestions) -> dict[str, Any]:
 def _describe_question(draft: Draft, question: Question) -> dict[str, Any]:
     by_emphasis = bool(draft.emphasized) and not read_stem(replace(draft, emphasized=())).stated_answers
     entry = build_entry(draft, question).plain()
-    return {"place": draft.place.words(gettext), "by_emphasis": by_emphasis, "entry": entry}
+    marks = str(read_score(draft, question) or "")
+    return {"place": draft.place.words(gettext), "by_emphasis": by_emphasis, "entry": entry, "marks": marks}
 
 
 def _describe_fault(fault: Fault) -> dict[str, Any]:

@@ -28,13 +28,13 @@ MARK_STEP = Decimal("0.1")
 @action
 def create_paper(*, entry: PaperEntry, by: Actor) -> Paper:
     """Create an exam paper from the questions that its question bank has today."""
-    _check_blueprint(entry.parts)
+    _check_blueprint(entry.parts, is_scaled=entry.is_scaled)
     lock_bank(entry.bank)
     pool = [
         PooledQuestion(str(row.pk), row.number, row.version, row.content, keeps_order=refers_to_options(row.content))
         for row in entry.bank.questions.usable(by.on)
     ]
-    pool = [pooled for pooled in pool if any(part.fits(pooled.question) for part in entry.parts)]
+    pool = [pooled for pooled in pool if any(part.fits(pooled) for part in entry.parts)]
     seed = entry.seed or secrets.token_hex(SEED_BYTES)
     draw_paper(pool, entry.parts, seed)  # This refuses a blueprint that the bank cannot fill.
     paper = Paper.objects.create(
@@ -96,7 +96,12 @@ def delete_paper(*, paper: Paper, by: Actor) -> None:
         ) from None
 
 
-def _check_blueprint(parts: Sequence[Part]) -> None:
+def are_valid_marks(marks: Decimal) -> bool:
+    """Return whether a question can be worth `marks` without scaling."""
+    return 0 < marks <= MAX_MARKS and not marks % MARK_STEP
+
+
+def _check_blueprint(parts: Sequence[Part], *, is_scaled: bool) -> None:
     if not 0 < sum(part.count for part in parts) <= MAX_QUESTIONS or any(part.count < 1 for part in parts):
         raise Refused(
             N_("A paper has 1 to {most} questions."),
@@ -104,7 +109,7 @@ def _check_blueprint(parts: Sequence[Part]) -> None:
             code="papers.count",
             most=MAX_QUESTIONS,
         )
-    if any(not 0 < part.marks <= MAX_MARKS or part.marks % MARK_STEP for part in parts):
+    if not all(part.marks > 0 if is_scaled else are_valid_marks(part.marks) for part in parts):
         raise Refused(
             N_("A question is worth 0.1 to {most} marks, with at most one decimal."),
             N_("Enter the marks for one question of each kind."),

@@ -107,7 +107,7 @@ def _update(verb: str, bank: Bank, rows: QuestionQuerySet, by: Actor, **changes:
 
 
 def _refuse_double(rows: QuestionQuerySet, content: values.Question) -> None:
-    [double] = find_duplicate_questions(rows, [content])
+    [double] = find_duplicate_questions(rows, [content], is_import=False)
     if double and double.row:
         raise Refused(
             N_("The bank already has this question, as number {number}."),

@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 from uuid import UUID
 
 from ninja import Schema
-from pydantic import Field, StringConstraints
+from pydantic import ConfigDict, Field, StringConstraints
 
 from taizhang.kernel.questions.drawing import Part
 from taizhang.kernel.questions.question import QuestionKind
@@ -77,6 +77,9 @@ class BlueprintPart(Body):
 
 class PaperPart(BlueprintPart):
     """One part of a stored exam paper's blueprint: a number of questions of one kind, with their marks."""
+
+    # A stored part may also list the numbers of its questions.
+    model_config = ConfigDict(extra="ignore")
 
     marks: str = Field(description="The marks for each question, with up to six decimals if scaled to 100 in all")
 

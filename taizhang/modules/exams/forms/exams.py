@@ -16,7 +16,7 @@ from taizhang.kernel.questions.drawing import DrawnQuestion
 from taizhang.kernel.questions.marks import LETTERS
 from taizhang.kernel.questions.question import Question, QuestionKind
 from taizhang.modules.exams.actions.exams import ExamTerms
-from taizhang.modules.exams.actions.papers import MAX_QUESTIONS
+from taizhang.modules.exams.actions.papers import MARK_STEP, MAX_MARKS, MAX_QUESTIONS
 from taizhang.modules.exams.models import Paper, Purpose
 from taizhang.web.ui.forms import DayField, EntryForm, build_input_field
 from taizhang.web.ui.shortcuts import catch_refusal
@@ -70,6 +70,13 @@ class FileExamForm(NewExamForm):
         help_text=_("They are drawn at random, the same for everybody."),
         min_value=1,
         max_value=MAX_QUESTIONS,
+        required=False,
+    )
+    other_marks = forms.DecimalField(
+        label=_("Marks for each question that has none in the file"),
+        min_value=MARK_STEP,
+        max_value=MAX_MARKS,
+        decimal_places=1,
         required=False,
     )
 

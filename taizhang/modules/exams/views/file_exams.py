@@ -8,9 +8,10 @@ from django.db import transaction
 from django.http import HttpResponse
 from django.urls import reverse
 
+from taizhang.kernel.exams.blueprints import add_marks
 from taizhang.modules.exams.actions.banks import create_bank, delete_bank, find_free_name
 from taizhang.modules.exams.actions.exams import MAX_MINUTES, ExamTerms
-from taizhang.modules.exams.actions.file_exams import FileExamEntry, find_file_exam, set_file_exam
+from taizhang.modules.exams.actions.file_exams import FileExamEntry, find_file_exam, list_stated_marks, set_file_exam
 from taizhang.modules.exams.actions.imports import find_waiting_run
 from taizhang.modules.exams.actions.papers import MAX_QUESTIONS
 from taizhang.modules.exams.bank_lookups import SET, find_import, find_office
@@ -72,7 +73,15 @@ def _describe(request: PageRequest, offered: QuestionImport) -> dict[str, Any]:
     context = describe_import(request, offered)
     completed = list(offered.bank.questions.usable(request.today).exclude(imported_with=offered))
     total = context["new"] + len(completed)
-    return context | {"completed": completed, "total": total, "asked": min(total, MAX_QUESTIONS), "is_for_exam": True}
+    stated = list_stated_marks(offered)
+    return context | {
+        "completed": completed,
+        "total": total,
+        "asked": min(total, MAX_QUESTIONS),
+        "is_for_exam": True,
+        "marked": len(stated),
+        "stated_marks": add_marks(stated.values()),
+    }
 
 
 def _build_entry(request: PageRequest, offered: QuestionImport, form: FileExamForm) -> FileExamEntry:
@@ -80,7 +89,9 @@ def _build_entry(request: PageRequest, offered: QuestionImport, form: FileExamFo
     organization = find_organization(request, values["organization"]).organization
     terms = ExamTerms(**form.entry_values)
     count = values["count"] or MAX_QUESTIONS
-    return FileExamEntry(organization, offered, terms, values["purpose"], values["category"], count)
+    return FileExamEntry(
+        organization, offered, terms, values["purpose"], values["category"], count, values["other_marks"]
+    )
 
 
 def _discard(request: PageRequest, offered: QuestionImport) -> HttpResponse:
