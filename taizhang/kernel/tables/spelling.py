@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from decimal import ROUND_HALF_UP, Decimal
 
 from taizhang.kernel.tables.moments import split_moment
-from taizhang.kernel.tables.values import FIRST_SERIAL, LAST_SERIAL, is_zero
+from taizhang.kernel.tables.values import is_zero
 
 NUMBER = re.compile(r"\d+(?:[, ]\d{3})*(?:\.\d+)?(?:E[+-]\d+)?")
 LEADING_ZERO = re.compile(r"0\d")
@@ -53,15 +53,11 @@ def needs_last_zeros(texts: Iterable[str]) -> bool:
 
 
 def shows_only_day(shown: str, *, with_time: bool = False) -> bool:
-    """Return whether the text `shown` is only a date, without a remark and, unless `with_time`, without a time.
-
-    A spreadsheet's serial number of a date does not count.
-    """
+    """Return whether the text `shown` is only a date, without a remark and, unless `with_time`, without a time."""
     try:
         text, clock = split_moment(shown)
     except ValueError:
         return False
-    is_serial = text.isdecimal() and FIRST_SERIAL <= int(text) <= LAST_SERIAL
-    if is_serial or REMARK.search(text):
+    if REMARK.search(text):
         return False
     return with_time or not re.search("[1-9]", clock)

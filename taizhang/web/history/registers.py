@@ -15,7 +15,7 @@ from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.catalogue.sealing import is_sealed, name_openly
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.queries import find_names
-from taizhang.domain.registers.values.written_texts import find_misfit
+from taizhang.domain.registers.values.written_texts import find_contact, find_misfit
 from taizhang.web.access.verbs import get_verb_label
 from taizhang.web.history.entries import Change, ChangeFormatter, RawChange
 from taizhang.web.registers.entries.decisions import conceal_decisions
@@ -111,7 +111,7 @@ class EntryFormatter(ChangeFormatter):
 
 
 def _read(values: Values, code: str) -> Any:
-    text = find_misfit(values, code)
+    text = find_misfit(values, code) or find_contact(values, code)
     return values.get(code) if text is None else _Misfit(text)
 
 

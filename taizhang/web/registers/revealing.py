@@ -12,7 +12,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.fields import PROTECTED, FieldDefinition, mask_protected
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.values.written_texts import find_misfit, find_protected
+from taizhang.domain.registers.values.written_texts import find_contact, find_misfit, find_protected
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -42,11 +42,15 @@ def list_masked_items(state: EntryState) -> dict[str, MaskedItem]:
     for code, log in state.definition.logs.items():
         parts += [(f"{row.pk}.", log.fields, row.values, row.on) for row in state.logs.get(code, ())]
     return {
-        f"{prefix}{code}": MaskedItem(field, stored, find_misfit(values, code) or mask_protected(stored), on)
+        f"{prefix}{code}": MaskedItem(field, stored, _mask(values, code, stored), on)
         for prefix, fields, values, on in parts
         for code, field in fields.items()
         if (stored := find_protected(field, values))
     }
+
+
+def _mask(values: Mapping[str, Any], code: str, stored: str) -> str:
+    return find_misfit(values, code) or find_contact(values, code) or mask_protected(stored)
 
 
 def may_reveal(request: PageRequest, state: EntryState) -> bool:

@@ -1,7 +1,9 @@
 """An office's workbook becomes a register that takes this very workbook, with every value as one reads it aloud."""
 
 from datetime import date, datetime, time, timedelta
+from io import BytesIO
 
+import openpyxl
 import pytest
 
 from taizhang.domain.imports.actions import import_runs
@@ -13,11 +15,20 @@ from taizhang.domain.registers.drafting.definition import write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
 from taizhang.domain.registers.drafting.titles import clean_title
 from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import CellError, Sheet
 from taizhang.kernel.tables.corrections import correct_sheets
-from tests.domain.registers.converting import RIGHTS, apply_draft, list_values, preview_draft
-from tests.domain.registers.imports.offering import workbook
+from tests.domain.registers.converting import (
+    DISTRICT,
+    RIGHTS,
+    apply_draft,
+    convert,
+    list_values,
+    preview_draft,
+    print_rows,
+)
+from tests.domain.registers.imports.offering import offer, workbook
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
@@ -125,6 +136,9 @@ def kinds(draft) -> dict[str, str]:
         ("入党时间", [1975.1, 1976.01, 1975.03, 1976.12, 1980.06], "month"),
         ("走访日期", ["1.8", "1.17", "2.4", "3.3", "3.30"], "text"),
         ("走访日期", ["10.8", "11.3", "12.1"], "text"),  # not August 2010
+        ("走访日期", [43165, 43203], "day"),
+        ("签约", [43165, 43203, date(2018, 1, 23)], "day"),
+        ("学习时间（分钟）", [43165, 43203], "number"),
         ("软件", ["2.10", "2.1", "3.0"], "text"),
         ("有效期至", ["26.04.14", "27.11.02"], "day"),
         ("出生日期", ["26.04.14", "65.11.02"], "text"),  # not 2026
@@ -310,6 +324,54 @@ def test_a_draft_says_what_it_leaves_out_and_takes_floors_for_no_money(cast):
     definition = apply_draft(run).definition
     fields = [*definition.fields.values(), *definition.logs["monthly"].fields.values()]
     assert [(field.type, field.unit) for field in fields] == [("text", ""), ("decimal", ""), ("money", "万元")]
+
+
+@pytest.mark.django_db
+def test_cells_fit_the_types_that_are_proposed_for_them(cast):
+    rows = [["商户", "联系人", "走访日期", "整改日期", "签约"], ["便利店", "岑望舒12900000101", 43165, "/", 43165]]
+    rows += [["理发店", "邝知秋12900000102", 43203, date(2018, 4, 20), 43170]]
+    rows += [["药房", "12900000103", 43123, "/", 43101]]
+    assert [question["key"] for question in preview_draft(workbook(*rows)).open_questions] == ["type:Sheet1!E1"]
+    register = convert(workbook(*rows), {"type:E": "day"})
+    first = list_values(register)[0]
+    assert (first["zou_fang_ri_qi"], first["qian_yue"], list_misfits(first)) == ("2018-03-06", "2018-03-06", {})
+    assert print_rows(register)[0][1] == "岑望舒129****0101" and "12900000101" not in str(first)
+    rows[1][1] = "逯清和12900000101"
+    assert offer(workbook(*rows), register=register.code, organization=DISTRICT, keeper="file").changed == 1
+
+
+@pytest.mark.django_db
+def test_a_first_row_like_the_others_and_words_below_a_gap_are_asked_about(cast):
+    shops = [["东巷便利店", "岑望舒"], ["西街理发店", "邝知秋"], ["北苑药房", "逯清和"]]
+    for rows in (shops, [["在职", "东村"], ["在职", "西村"], ["退休", "南村"]]):
+        assert [question["key"] for question in preview_draft(workbook(*rows)).open_questions] == ["row:Sheet1!1"]
+    assert preview_draft(workbook(["商户", "联系人"], *shops)).questions == []
+    register = convert(workbook(*shops), {"row:Sheet1!1": "data"})
+    assert print_rows(register) == shops
+    meanings = dict(zip(("meaning:A", "meaning:B"), register.definition.fields, strict=True))
+    meanings["row:Sheet1!1"] = ""  # The remembered answer is taken back.
+    later = offer(workbook(*shops), register=register.code, organization=DISTRICT, keeper="file", **meanings)
+    assert [question["key"] for question in later.open_questions] == ["row:Sheet1!1"]
+
+    rows = [["序号", "编号", "项目名称", "金额（元）"], [1, "XM-01", "路灯", 1200], [2, "XM-02", "水管", 800], []]
+    rows += [["", "", "留作补登"], ["", "追加", "追加"], [], ["", "", "", 2000]]
+    assert [question["key"] for question in preview_draft(workbook(*rows)).open_questions] == ["row:Sheet1!5-6"]
+    added = [preview_draft(workbook(*rows), {"row:Sheet1!5-6": role}).added for role in ("left-out", "data")]
+    assert added == [2, 4]
+
+
+@pytest.mark.django_db
+def test_a_sheet_that_is_too_wide_is_named_and_refuses_the_file_only_if_it_may_be_needed(cast):
+    projects = [["项目名称", "金额（元）"], ["路灯", 1200], ["水管", 800]]
+    with pytest.raises(Refused, match="“巡查” has more than 100 columns"):
+        preview_draft(workbook(项目=projects, 巡查=[["√"] * 121]))
+    book = openpyxl.load_workbook(workbook(项目=projects, 巡查=[["√"] * 121]))
+    book["巡查"].sheet_state = "hidden"
+    book.save(file := BytesIO())
+    file.seek(0)
+    file.name = "项目.xlsx"
+    run = preview_draft(file)
+    assert run.added == 2 and any("巡查" in note for note in storage.remembered(run)["notes"])
 
 
 def test_any_headings_become_different_labels_and_codes_that_are_no_values():

@@ -14,6 +14,7 @@ from taizhang.domain.registers.values.validation import InputContext, describe_v
 from taizhang.domain.registers.values.written_texts import (
     apply_changes,
     build_cell_reader,
+    find_contact,
     find_misfit,
     is_same,
     print_cell,
@@ -105,7 +106,6 @@ def test_spelling_does_not_keep_a_type_from_giving_a_cell_back(kind, cell):
         ("day", "2018/5/2 9:20"),
         ("day", "2018.5.2（暂定）"),
         ("day", HOURS),
-        ("day", 43222.0),
         ("month", date(2018, 5, 2)),
         ("month", 1975.1),
         ("time", HOURS),
@@ -184,7 +184,7 @@ def test_a_number_that_could_be_january_or_october_does_not_become_january():
 def test_a_protected_number_in_a_text_is_encrypted_and_its_masked_form_changes_nothing(kind, cell, shown):
     read = build_cell_reader(field(kind))
     stored = read(cell, PLACE)
-    assert find_misfit(stored, "cell") == shown and cell not in str(stored)
+    assert (find_misfit(stored, "cell") or find_contact(stored, "cell")) == shown and cell not in str(stored)
     assert read(shown, replace(PLACE, kept=[stored])) == stored
     assert not is_same(read(shown, PLACE), stored, "cell")
 

@@ -32,7 +32,7 @@ CELLS = {"name": "甲", "pay": "待定", "begun": "年底前", "out": "2018/5/2 
 @pytest.fixture
 def made(town):
     trial = publish(*FIELDS)
-    return entry(trial, town.street, **as_imported(trial.definition.fields, CELLS | {"phone": f"{MOBILE}（儿子）"}))
+    return entry(trial, town.street, **as_imported(trial.definition.fields, CELLS | {"phone": f"{MOBILE}（儿子2）"}))
 
 
 def send(browser, address: str, changes: dict[str, str]) -> None:
@@ -46,7 +46,7 @@ def test_marked_text_is_shown_beside_its_field_until_it_is_replaced_or_cleared(t
     address, prefix = (at("grid", "trial"), f"{made.pk}-") if page == "grid" else (at("changing", made.pk), "")
     shown = said(officer.get(address))
     assert all(
-        text in shown for text in ("待定", "年底前", "129****0031（儿子）", "投资（万元）", f'"{prefix}phone:clear"')
+        text in shown for text in ("待定", "年底前", "129****0031（儿子2）", "投资（万元）", f'"{prefix}phone:clear"')
     )
     assert f'"{prefix}begun:clear"' not in shown
     chosen = {f"{prefix}way": "a"} | {f"new-{row}-organization": town.street.code for row in range(3)}
@@ -71,5 +71,8 @@ def test_a_protected_number_in_marked_text_is_shown_only_with_a_reason(town):
     for code, text in cells.items():
         assert text in said(officer.post(at("reveal", made.pk), {"what": code, "because": "核对"}))
     assert [details["what"] for details in list_reveals()] == ["id_number", "phone"]
-    send(officer, at("changing", made.pk), {"pay": "1", "phone:clear": "on"})
+    assert "129****0031（儿子）" in said(officer.get(at("changing", made.pk)))
+    send(officer, at("changing", made.pk), {"pay": "1", "phone": ""})
+    made.refresh_from_db()
+    assert "儿子" not in str(made.values)
     assert find_in_clear(NUMBER, MOBILE) == []

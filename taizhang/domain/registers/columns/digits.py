@@ -8,12 +8,14 @@ from taizhang.domain.registers.columns.headings import ends_with, heading_contai
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.kernel.tables.units import find_unit
+from taizhang.kernel.tables.values import EXCEL_ZERO
 
 FIRST_YEAR = 1900
 ENOUGH_VALUES = 3  # This many distinct values prove a pattern, even under a heading that suggests a quantity.
 SHORTEST_SERIAL = 4
 SHORTEST_CODE = 6
 LONG_CODE = 8
+SERIAL_DIGITS = 5
 
 
 def guess_digits(column: SheetColumn) -> ColumnKind | None:
@@ -31,12 +33,20 @@ def guess_digits(column: SheetColumn) -> ColumnKind | None:
     return None
 
 
-def may_be_short_days(column: SheetColumn) -> bool:
-    """Return whether a column's values could be six-digit dates, such as 180108.
+def is_recent_serial(text: str, today: date) -> bool:
+    """Return whether `text` may be a day within ten years of `today` that has lost its format, such as 43165."""
+    is_short = len(text) == SERIAL_DIGITS and text.isdecimal()
+    return is_short and abs(int(text) - (today - EXCEL_ZERO).days) <= TEN_YEARS.days
 
-    Only the user can tell these from codes such as 410103.
+
+def may_be_short_days(column: SheetColumn) -> bool:
+    """Return whether a column's values could be dates of five or six digits, such as 43165 or 180108.
+
+    Only the user can tell these from quantities, or from codes such as 410103.
     """
     numbers = _list_bare_digits(column)
+    if numbers and all(is_recent_serial(number, column.today) for number in numbers):
+        return not _suggests_quantity(column) and not ends_with("code", column.heading)
     is_short = len(numbers) > 1 and all(len(number) == SHORTEST_CODE for number in numbers)
     return is_short and _are_calendar_days([f"20{number}" for number in numbers], 8, date.max - TEN_YEARS)
 

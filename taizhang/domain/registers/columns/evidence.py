@@ -20,7 +20,7 @@ from itertools import pairwise
 from typing import Any
 
 from taizhang.domain.registers.columns.columns import SheetColumn, has_identity_number
-from taizhang.domain.registers.columns.digits import guess_digits
+from taizhang.domain.registers.columns.digits import guess_digits, is_recent_serial
 from taizhang.domain.registers.columns.headings import ends_with, heading_contains, is_called, pattern
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.values.validation import TEN_YEARS
@@ -113,8 +113,11 @@ def _is_stated(kind: ColumnKind, column: SheetColumn) -> bool:
 def _list_times(column: SheetColumn) -> Iterator[ColumnKind]:
     """Yield the date and time kinds that may fit a column. Bare digits are otherwise left to `guess_digits`."""
     is_headed = ends_with("day", column.heading)
-    is_dated = _is_mostly(_is_dated, column)
-    if is_headed or is_dated:
+    # Some of the days in a column may have lost their format.
+    is_dated = any(map(_is_dated, column.sample)) and _is_mostly(
+        lambda cell: _is_dated(cell) or is_recent_serial(shown_text(cell), column.today), column
+    )
+    if is_dated or (is_headed and not pattern("measure").search(column.heading)):
         yield from (ColumnKind.DAY, ColumnKind.MOMENT)
     if is_dated or ends_with("month", column.heading) or (is_headed and _is_mostly(_has_year, column)):
         yield ColumnKind.MONTH
@@ -175,7 +178,7 @@ def _is_identity_number(text: str) -> bool:
 def _is_phone(column: SheetColumn) -> bool:
     """Return whether a column may hold personal telephone numbers. An office's landlines do not count."""
     if _is_mostly(_has_mobile_number, column):
-        return not ends_with("code", column.heading)
+        return not ends_with("code", column.heading) and not ends_with("open", column.heading)
     return _is_personal_phone(column.heading)
 
 

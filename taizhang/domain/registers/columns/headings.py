@@ -31,6 +31,11 @@ def ends_with(kind: str, heading: str) -> bool:
     return pattern("brackets").sub("", heading).strip().endswith(tuple(_words()["endings"][kind]))
 
 
+def has_known_ending(heading: str) -> bool:
+    """Return whether `heading` ends with any of the words in `headings.toml` by which columns are classified."""
+    return any(ends_with(kind, heading) for kind in _words()["endings"])
+
+
 def heading_contains(kind: str, heading: str) -> bool:
     """Return whether `heading` contains a word listed for `kind` in `headings.toml`."""
     return any(word in heading for word in _words()["parts"][kind])

@@ -12,9 +12,8 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.core.actor import Actor, Channel
+from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Fault, Question
-from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.imports.table_views import TableView
@@ -31,10 +30,11 @@ from taizhang.domain.registers.imports.cells.amounts import UNIT
 from taizhang.domain.registers.imports.files import read_entries
 from taizhang.domain.registers.imports.kind import get_register_import, write_entries
 from taizhang.domain.registers.imports.known_columns import AWAITED, collect_known_field_reasons
-from taizhang.domain.registers.imports.plan import EntryPlan, plan_entries
+from taizhang.domain.registers.imports.plan import EntryPlan
 from taizhang.domain.registers.imports.preview import show_entries
 from taizhang.domain.registers.imports.rows import NEW, NUMBER, STEP, EntryReading
 from taizhang.domain.registers.imports.tables.columns import add_headings
+from taizhang.domain.registers.imports.tables.first_rows import ask_about_headings
 from taizhang.domain.registers.imports.tables.months import MONTH
 from taizhang.domain.registers.imports.tables.reader import read_tables, rekey_table
 from taizhang.kernel.errors import N_, Refused
@@ -70,7 +70,7 @@ class DraftReading(EntryReading):
 
 def build_import_kind() -> ImportKind:
     """Return the kind of import that fills a register, or makes a new one."""
-    return replace(get_register_import(), read=read_file, plan=plan_rows, write=write_rows, show=show_tables)
+    return replace(get_register_import(), read=read_file, write=write_rows, show=show_tables)
 
 
 def read_file(path: Path, today: date, fictional: bool, answers: Answers) -> EntryReading:
@@ -91,6 +91,7 @@ def read_file(path: Path, today: date, fictional: bool, answers: Answers) -> Ent
     _drop_spent_units(draft)
     reading = read_tables(definition, list(_key_tables(draft)), {**answers, CODE: basis.code, UNIT: ""}, today)
     questions = [*ask_units([*draft.columns, *draft.monthly]), *ask_short_days(draft.columns), *about_known]
+    questions += ask_about_headings(draft.tables, today)
     if not basis.document:
         questions.append(_ask_document())
     return DraftReading(**{**vars(reading), "sheets": sheets}, draft=draft, basis=basis).add(questions)
@@ -142,24 +143,6 @@ def _find_key(drafted: DraftColumn, draft: Draft, codes: Mapping[SheetColumn, st
 
 def _ask_document() -> Question:
     return Question(DOCUMENT, gettext("Which plan, notice or rule asks for this list?"), 0)
-
-
-def plan_rows(reading: EntryReading, where: ImportScope, by: Actor, lock: bool) -> EntryPlan:
-    """Plan the import of a workbook's rows into a register.
-
-    If a column's digits look like dates but were guessed to be numbers, a web user must confirm this, because the
-    question gets no default answer.
-    """
-    if by.channel is Channel.WEB:
-        questions = (
-            replace(question, usual="") if _assumes_numbers(question) else question for question in reading.questions
-        )
-        reading = replace(reading, questions=tuple(questions))
-    return plan_entries(reading, where, by, lock)
-
-
-def _assumes_numbers(question: Question) -> bool:
-    return question.key.startswith("type:") and question.usual in (ColumnKind.NUMBER, ColumnKind.MONEY)
 
 
 def write_rows(plan: EntryPlan, by: Actor, step: Step) -> ImportSummary:

@@ -163,9 +163,9 @@ def ask_units(columns: Sequence[DraftColumn]) -> Iterator[Question]:
 
 
 def ask_short_days(columns: Sequence[DraftColumn]) -> Iterator[Question]:
-    """Yield a question for each column of six-digit values that may be dates.
+    """Yield a question for each column of short numbers that may be dates.
 
-    The default is the column's guessed type.
+    Only text can be the default, because it keeps the cells as they are written.
     """
     kinds = (ColumnKind.TEXT, ColumnKind.NUMBER, ColumnKind.MONEY)
     for drafted in (drafted for drafted in columns if drafted.kind in kinds and drafted.column.sources):
@@ -180,7 +180,8 @@ def ask_short_days(columns: Sequence[DraftColumn]) -> Iterator[Question]:
             ]
             if drafted.kind is ColumnKind.MONEY:
                 options.append((ColumnKind.MONEY.value, pgettext("column", "Amount")))
-            yield Question(column.answer_key("type"), text, len(column.cells), tuple(options), usual=drafted.kind.value)
+            usual = drafted.kind.value if drafted.kind is ColumnKind.TEXT else ""
+            yield Question(column.answer_key("type"), text, len(column.cells), tuple(options), usual=usual)
 
 
 def _list_answers(column: SheetColumn, number: str) -> Options:

@@ -9,12 +9,14 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.imports.files.sheets import load_sheets
-from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
+from taizhang.domain.registers.imports.changes.list_kinds import LIST
 from taizhang.domain.registers.imports.revisions import is_revising, revise_by_answers
 from taizhang.domain.registers.imports.rows import EntryReading
 from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.imports.tables.columns import add_known_headings, number_headings
 from taizhang.domain.registers.imports.tables.exports import drop_log_sheets, mark_own_rows
+from taizhang.domain.registers.imports.tables.first_rows import ask_about_headings
 from taizhang.domain.registers.imports.tables.last_file import find_layout, recall_columns
 from taizhang.domain.registers.imports.tables.reader import find_entry_tables, read_tables
 from taizhang.domain.registers.models import Register
@@ -40,11 +42,16 @@ def read_entries(path: Path, today: date, _fictional: bool, answers: Answers) ->
         path, definition, EntryReading(definition, answers, today, is_export=bool(read_origin(path)))
     )
     reading = reading.add(find_import_rules(definition).check_tables(definition, reading.tables))
-    if reading.tables and is_revising(answers):
+    if reading.tables and (is_revising(answers) or answers.get(LIST) == ListKind.THINGS):
         reading = revise_by_answers(reading, Revision(definition))
         definition = reading.definition or definition
         reading = _find_tables(path, definition, reading) if reading.revision else reading
     table_reading = read_tables(definition, reading.tables, reading.answers, today)
+    # Where only the user has said what the columns hold, no heading has been recognised.
+    unrecognised = [
+        table for table in reading.tables if all(table.choice("meaning", at[0]) for at in table.head.columns.values())
+    ]
+    reading = reading.add(ask_about_headings(unrecognised, today))
     return replace(reading, rows=table_reading.rows, layout=table_reading.layout).add(
         [*table_reading.faults, *table_reading.questions, *table_reading.notes]
     )

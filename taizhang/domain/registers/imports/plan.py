@@ -21,6 +21,7 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.doubts import report_doubts
 from taizhang.core.import_questions import Fault
 from taizhang.domain.imports.cells import ImportScope, describe_reading
+from taizhang.domain.imports.files.sheets import describe_oversized_sheets
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -32,8 +33,15 @@ from taizhang.domain.registers.imports.cells.typed_rows import read_typed_rows
 from taizhang.domain.registers.imports.changes import continuation
 from taizhang.domain.registers.imports.changes.corrected_cells import CorrectedCells
 from taizhang.domain.registers.imports.changes.earlier_lists import place_late_rows
-from taizhang.domain.registers.imports.changes.list_kinds import EARLIER, LIST, ask_list_kind
+from taizhang.domain.registers.imports.changes.list_kinds import (
+    EARLIER,
+    LIST,
+    ask_about_periods,
+    ask_list_kind,
+    repeats_undated_journal,
+)
 from taizhang.domain.registers.imports.changes.matches import StoredEntries, load_entries, match_entries
+from taizhang.domain.registers.imports.changes.namesakes import ask_about_namesakes
 from taizhang.domain.registers.imports.changes.progress import MonthChange, Reach, find_new_months, find_new_steps
 from taizhang.domain.registers.imports.changes.repetitions import choose_sheet, find_doubles
 from taizhang.domain.registers.imports.changes.values import find_changes, list_checked_fields
@@ -137,10 +145,15 @@ def plan_entries(reading: EntryReading, where: ImportScope, by: Actor, _lock: bo
     if by_procedure := import_rules.match_rows(definition, plan.reading, rows, owners.assumed, where, by=by):
         plan, rows, matches = _adopt_matches(plan, definition, by_procedure, where)
     else:
-        plan, rows, matches = _match_rows(plan, definition, rows, keepers, by)
+        plan, rows, matches = _match_rows(plan, definition, rows, keepers)
     plan = _compare_rows(plan, definition, rows, matches, where, by=by)
+    if not by_procedure:
+        changes = [(change.typed, change.entry, change.values) for change in plan.changed if change.entry]
+        about_codes = ask_about_namesakes(definition, changes, may_publish=is_publisher)
+        plan = replace(plan, reading=plan.reading.add(about_codes))
     report_doubts(import_rules.find_doubts(definition, _list_new_values(plan), reading.today))
     notes = describe_reading([plan.mark_unused_columns(part) for part in range(len(rules))], reading.sheets)
+    notes += tuple(describe_oversized_sheets(reading.sheets))
     opened_on, about_years = place_late_rows(plan.reading, definition, (change.typed for change in plan.added))
     return replace(plan, reading=plan.reading.add([*about_years, *notes]), opened_on=opened_on)
 
@@ -176,7 +189,7 @@ def _adopt_matches(
 
 
 def _match_rows(
-    plan: EntryPlan, definition: RegisterDefinition, rows: Sequence[TypedRow], keepers: Keepers, by: Actor
+    plan: EntryPlan, definition: RegisterDefinition, rows: Sequence[TypedRow], keepers: Keepers
 ) -> tuple[EntryPlan, list[TypedRow], Matches]:
     """Match the imported rows to existing entries by the register's key.
 
@@ -191,23 +204,26 @@ def _match_rows(
     skipped, about_sheets = choose_sheet(reading, definition, stored, plan.owners.assumed)
     identities = {typed: identity for typed, identity in stored.identities.items() if typed not in skipped}
     stored = replace(stored, identities=identities)
-    matches, unclear = match_entries(definition, stored)
+    matches, unclear = match_entries(definition, stored, set(layout.entries) if layout else ())
     doubles = find_doubles(definition, stored, matches)
     rows = [typed for typed in identities if typed not in doubles]
     repeats = bool(skipped or doubles)
     about_kind = ask_list_kind(reading, definition, layout, matches, repeats=repeats, may_publish=plan.may_publish)
-    reading = reading.add(about_kind)
+    about_periods = ask_about_periods(reading, definition, rows, matches, may_publish=plan.may_publish)
+    reading = reading.add([*about_kind, *about_periods])
     # Everything else depends on the answers about the kind of list and its period.
     if any(question.key.startswith((LIST, PERIOD, EARLIER)) for question in reading.questions):
         return replace(plan, reading=reading), rows, matches
-    # A row that may be a finished entry or a new case counts as new, unless the user says it is a correction.
+    if repeats_undated_journal(reading, definition, layout):
+        unclear = list(matches)
+    # A row that may be a stored entry or a new one counts as new, unless the user says it is the same.
     if reading.answers.get(continuation.AGAIN) != continuation.SAME:
         matches = {typed: matches[typed] for typed in matches.keys() - set(unclear)}
     unowned = _filter_new_unowned_rows(rows, stored, plan.owners)
     elsewhere, about_others = continuation.match_elsewhere(reading, definition, unowned, keepers)
-    about_finished = continuation.ask_finished(reading.answers, definition, unclear)
-    plan = replace(plan, reading=reading.add([*about_sheets, *doubles.values(), *about_others, *about_finished]))
-    return _continue_last_file(plan, definition, layout, rows, matches | elsewhere, by=by)
+    about_unclear = continuation.ask_unclear(reading.answers, definition, unclear)
+    plan = replace(plan, reading=reading.add([*about_sheets, *doubles.values(), *about_others, *about_unclear]))
+    return _continue_last_file(plan, definition, layout, rows, matches | elsewhere)
 
 
 def _filter_rows_with_key(rows: Sequence[TypedRow], definition: RegisterDefinition) -> list[TypedRow]:
@@ -226,8 +242,6 @@ def _continue_last_file(
     layout: Layout | None,
     rows: list[TypedRow],
     matches: Matches,
-    *,
-    by: Actor,
 ) -> tuple[EntryPlan, list[TypedRow], Matches]:
     """Match the unmatched imported rows to entries of the previous file whose name or one value has changed.
 
@@ -241,8 +255,7 @@ def _continue_last_file(
     renamed = set(pairs.values())
     gone = [entry for entry in lacking if entry not in renamed]
     new = [row for row in rows if row not in matches and row not in pairs]
-    is_for_program = by.channel is not Channel.WEB
-    edited, about_edited = continuation.match_edited(answers, definition, new, gone, is_for_program=is_for_program)
+    edited, about_edited = continuation.match_edited(answers, definition, new, gone)
     gone = [entry for entry in gone if entry not in edited.values()]
     reading = plan.reading.add([*about_renamed, *about_edited, *continuation.ask_gone(answers, definition, gone)])
     return replace(plan, reading=reading, gone=gone), rows, matches | pairs | edited

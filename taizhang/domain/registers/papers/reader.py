@@ -43,7 +43,7 @@ from taizhang.domain.registers.papers.values import (
 )
 from taizhang.domain.registers.values.links import name_links, read_uuids
 from taizhang.domain.registers.values.queries import flatten
-from taizhang.domain.registers.values.written_texts import find_birth_month, find_misfit, find_protected
+from taizhang.domain.registers.values.written_texts import find_birth_month, find_contact, find_misfit, find_protected
 from taizhang.domain.reports.fields.entries import read_person
 from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel import trees
@@ -171,7 +171,8 @@ class ValueReader:
         # Numbers, days and calculated fields are taken from the state, which parses or calculates them.
         is_stored_text = field.typed and field.type not in (*NUMBERS, FieldType.DAY)
         value = state.entry.values.get(field.code) if is_stored_text else state.value(field.code)
-        text = find_misfit(state.entry.values, field.code) or print_field(field, value, self.names)
+        written = find_misfit(state.entry.values, field.code) or find_contact(state.entry.values, field.code)
+        text = written or print_field(field, value, self.names)
         if stored := find_protected(field, state.entry.values):
             return Value(text, number=EntryNumber(state.entry, field, stored))
         if field.type is FieldType.PERSON and (person := self._find_person(state, source)):

@@ -46,7 +46,13 @@ from taizhang.domain.registers.values.units import (
     label_with_unit,
     label_without_unit,
 )
-from taizhang.domain.registers.values.written_texts import find_birth_month, find_misfit, find_protected, is_given
+from taizhang.domain.registers.values.written_texts import (
+    find_birth_month,
+    find_contact,
+    find_misfit,
+    find_protected,
+    is_given,
+)
 from taizhang.domain.reports.typesetting.document import Table, format_day
 from taizhang.domain.reports.typesetting.page import title_width
 from taizhang.kernel.rules.formulas import Formula
@@ -91,8 +97,8 @@ class EntryPrinter:
         if month := find_birth_month(field, values):
             return format_day(month)
         value = values.get(field.code)
-        if misfit := find_misfit(values, field.code):
-            return mask_if_sealed(self.state, misfit)
+        if text := find_misfit(values, field.code) or find_contact(values, field.code):
+            return mask_if_sealed(self.state, text)
         try:
             return self.print_value(
                 field, typed_value(field, value) if field.type in (*NUMBERS, FieldType.DAY) else value

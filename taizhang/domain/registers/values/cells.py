@@ -45,6 +45,8 @@ BARE_NUMBER = re.compile(r"-?\d+(?:\.\d+)?(?:e[+-]\d+)?")
 JANUARY_OR_OCTOBER = re.compile(r"(?:19|20)\d\d\.1")
 SHORT_YEAR_AND_ONE = re.compile(r"[1-9]\d\.1")
 LOST_MINUTES = re.compile(r"\d+\.\d")  # For example, 8.3 may have been typed as the time 8.30.
+# A mobile number with a name or a remark, which is stored as the cell's text.
+CONTACT = re.compile(r"[^\d*＊]{0,20}(?P<number>1\d\d[ -]?\d{4}[ -]?\d{4})[^\d*＊]{0,20}")
 YEARS = range(1000, 3000)  # Other years are mistakes, or stand for "never".
 # A number with this many significant digits is taken to be the result of a division, not typed by hand.
 CALCULATED = 13
@@ -150,6 +152,8 @@ def read_cell(field: FieldDefinition, cell: ImportedCell, place: InputContext) -
         return store_value(field, ParsedValue(cell.text or None), place)
     if field.type in CHOICE_TYPES:
         return _read_options(field, cell, place)
+    if field.type is FieldType.PHONE and (contact := CONTACT.fullmatch(cell.text)):
+        return store_value(field, contact["number"], place)
     if field.type is FieldType.TIME and LOST_MINUTES.fullmatch(cell.text):
         raise refuse_invalid_value(field, cell.text)
     is_of_calendar = field.type in DAYS or field.type is FieldType.TIME

@@ -109,7 +109,7 @@ def build_cell_reader(field: FieldDefinition, unit: str = "") -> Callable[[Any, 
 
 def _find_masked(field: FieldDefinition, cell: Any, place: InputContext) -> dict[str, Any]:
     """Return the items already stored for `field` if `cell` is the masked form of their encrypted text, or else {}."""
-    rows = (row for row in place.kept if find_sealed(row, field.code) and find_misfit(row, field.code) == cell)
+    rows = (row for row in place.kept if find_sealed(row, field.code) and find_written(row, field.code) == cell)
     return next((select_cell(row, field.code) for row in rows), {})
 
 
@@ -283,9 +283,20 @@ def find_sealed(values: Values, code: str) -> SealedText | None:
 
 
 def find_protected(field: FieldDefinition, values: Values) -> str | None:
-    """Return the encrypted number of `field`, or else its encrypted cell text, or None if it has neither."""
+    """Return the encrypted number of `field`, or else its encrypted cell text, or None if it has neither.
+
+    A text that has a name beside the number is preferred.
+    """
     value = values.get(field.code)
-    return value if field.type in PROTECTED and is_encrypted(value) else find_sealed(values, field.code)
+    is_bare = field.type in PROTECTED and is_encrypted(value) and not find_contact(values, field.code)
+    return value if is_bare else find_sealed(values, field.code)
+
+
+def find_contact(values: Values, code: str) -> str | None:
+    """Return the masked cell text of the field `code` if it has words beside a valid telephone number, or else None."""
+    text = find_written(values, code)
+    is_worded = text is not None and is_encrypted(values.get(code)) and any(map(str.isalpha, text.rstrip("Xx")))
+    return text if is_worded and find_sealed(values, code) else None
 
 
 def find_content(values: Values, code: str) -> Any:
@@ -301,6 +312,9 @@ def is_same(values: Values, others: Values, code: str) -> bool:
     if value is None and other is None:
         value = find_content(values, code)
         other = find_content(others, code)
+    # The same telephone number beside another name is another content.
+    elif value == other and (contact := find_contact(values, code)):
+        return find_contact(others, code) in (None, contact)
     return bool(value == other) and has_no_figure(values, code) == has_no_figure(others, code)
 
 

@@ -47,7 +47,7 @@ from taizhang.domain.registers.steps.beginnings import (
 )
 from taizhang.domain.registers.steps.progress import find_unreached_fields
 from taizhang.domain.registers.values.queries import find_names
-from taizhang.domain.registers.values.written_texts import list_misfits
+from taizhang.domain.registers.values.written_texts import find_contact, list_misfits
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.registers.entries.corrections import REASON, ask_for_reason, build_reason_field, list_unexplained
@@ -304,6 +304,9 @@ class ChangeForm(ValuesForm):
             on=request.today,
         )
         self.sealed = find_sealed(fields, values)
+        for code in self.fields.keys() & fields.keys():
+            if contact := find_contact(values, code):  # The input holds only the number.
+                self.fields[code].help_text = contact
         for code in state.outdated_plans.keys() & stored.keys():
             sentence = gettext("Enter the plan for {year}. That for {earlier} was {plan}, and is kept.")
             plan = write_value(fields[code], entry.values[code])

@@ -31,6 +31,7 @@ from taizhang.domain.registers.imports.tables.months import MONTH, MonthColumns,
 from taizhang.domain.registers.models import Layout
 from taizhang.domain.registers.values.queries import ZH, Names, name_organizations, write_names
 from taizhang.domain.registers.values.units import find_factor, find_own_size, label_with_unit
+from taizhang.domain.registers.values.written_texts import find_contact, find_sealed
 from taizhang.kernel.tables import units
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.kernel.tables.units import find_unit_above
@@ -194,6 +195,8 @@ def _write_value(
     """Return the cell for a field's `value`. `values` are the stored values, which also hold any imported texts."""
     if value in (None, "", []):
         return write_marked(field, values, names)
+    if contact := find_contact(values, field.code):
+        return names.get(find_sealed(values, field.code) or "", contact)
     if (cell := write_cell(field, value, values, factor)) is not None:
         return cell
     if isinstance(value, bool):

@@ -7,6 +7,7 @@ import pytest
 
 from taizhang.core.actor import Channel
 from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.actions.entries.entries import change_entry
@@ -73,7 +74,7 @@ def test_journeys_become_a_journal_whose_earlier_file_can_be_corrected(clerk):
     assert keys(clerk.offer(*april)) == ["list"]
     clerk.send(*april, list="journal")
     corrected = [*march[:2], [2, date(2018, 3, 2), "李四", 21]]
-    assert keys(clerk.offer(*corrected)) == ["edited", "gone"]
+    assert keys(clerk.offer(*corrected)) == ["edited"]
     clerk.send(*corrected, gone="remove")
     assert stored() == ["2018-03-01 张三 10", "2018-04-01 张三 30", "2018-03-02 李四 21"]
 
@@ -88,13 +89,48 @@ def test_a_row_that_either_side_has_edited_is_not_doubled(clerk, edited):
         change_entry(entry=Entry.objects.get(serial=2), values={"li_cheng": 21}, by=SEED)
     april = [*march, [3, date(2018, 4, 1), "李四", 30]]
 
-    clerk.by = replace(clerk.by, channel=Channel.WEB)
     assert [question["key"] for question in clerk.offer(*april).open_questions] == ["edited"]
     clerk.send(*april, edited="same", corrected="replace")
     assert stored() == ["2018-03-01 张三 10", f"2018-03-02 李四 {march[2][3]}", "2018-04-01 李四 30"]
 
     april[1][3] = 11
     assert keys(clerk.offer(*april)) == ["edited"]  # The answer was about last month's rows.
+
+
+def test_next_months_projects_are_asked_about_and_the_answer_converts_the_register(clerk):
+    may = [["项目台账（2018年4月）"], ["项目", "进度"], ["路灯", "在建"], ["水管", "在建"]]
+    june = [["项目台账（2018年5月）"], may[1], ["路灯", "完工"], may[3], ["车棚", "在建"]]
+    clerk.send(*may)
+    assert [question["key"] for question in clerk.offer(*june).open_questions] == ["list"]
+    run = clerk.send(*june, list="things")
+    assert stored() == ["路灯 完工", "水管 在建", "车棚 在建"]
+    assert keys(clerk.offer(*june[:-1])) == ["gone"]
+
+    undo_import(run=run, by=clerk.by)
+    assert stored() == ["2018-04 路灯 在建", "2018-04 水管 在建"]
+    clerk.send(*june, list="periods")
+    next_month = clerk.offer(["项目台账（2018年6月）"], *june[1:])
+    assert (len(stored()), keys(next_month), next_month.added) == (5, [], 3)
+
+
+def test_equal_rows_of_a_journal_under_another_month_are_asked_about(clerk):
+    rows = [PAY, ["张三", 100], ["张三", 50]]
+    clerk.send(["2018年3月补贴表"], *rows)
+    april = [["2018年4月补贴表"], *rows, ["李四", 20]]
+    assert [question["key"] for question in clerk.offer(*april).open_questions] == ["again"]
+    assert clerk.send(*april, again="new").added == 3
+    again = clerk.offer(*april)
+    assert (keys(again), again.added) == ([], 0)
+
+
+def test_a_namesake_with_another_code_overwrites_nothing_unasked(clerk):
+    rows = [["项目名称", "项目编号"], ["路灯", "XM-01"], ["水管", "XM-02"]]
+    clerk.send(*rows)
+    rows[1][1] = "XM-07"
+    (question,) = clerk.offer(*rows).open_questions
+    assert clerk.offer(*rows, **{question["key"]: "no"}).changed == 1
+    clerk.send(*rows, **{question["key"]: "yes"})
+    assert stored() == ["路灯 XM-01", "水管 XM-02", "路灯 XM-07"]
 
 
 def test_a_unit_that_cannot_be_converted_is_asked_about(clerk):

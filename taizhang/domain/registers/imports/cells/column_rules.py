@@ -23,10 +23,15 @@ from taizhang.domain.registers.imports.rows import (
 from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.imports.tables.months import MONTH, FileMonth, resolve_month_years, split_key
 from taizhang.domain.registers.imports.tables.reader import list_titles
+from taizhang.domain.registers.values.cells import DAYS
 from taizhang.domain.registers.values.protected_numbers import is_masked
 from taizhang.kernel.tables.cells import identify_cell
 from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.values import is_no_figure
 from taizhang.kernel.tables.vocabulary import says_nothing
+
+# The types in which a word for "none" is neither a text, an option nor a zero.
+WITHOUT_WORDS = DAYS | PROTECTED | {FieldType.TIME, FieldType.DURATION}
 
 Rules = Sequence[Mapping[str, ColumnRule]]  # One mapping for each table, keyed by column key.
 
@@ -111,12 +116,14 @@ def _judge_texts(texts: set[str], marked: set[str], field: FieldDefinition, *, i
     """Decide how to treat the texts in a column that bypass parsing, and return a `Verdict` for each.
 
     Texts in `marked`, which an export flagged as not fitting the field, are stored as written. In a `strict` field,
-    words for "none" count as empty.
+    words for "none" count as empty. So does a dash or a slash in an optional field of the types `WITHOUT_WORDS`.
     """
     # A masked text can be interpreted only once its entry is known.
     verdicts = {text: Verdict.AS_WRITTEN for text in marked if not is_masked(text)}
     if field.strict and field.type is not FieldType.FLAG and not is_export:
         verdicts |= dict.fromkeys(filter(says_nothing, texts), Verdict.NOTHING)
+    elif field.type in WITHOUT_WORDS and not field.required and not is_export:
+        verdicts |= dict.fromkeys(filter(is_no_figure, texts), Verdict.NOTHING)
     return verdicts
 
 

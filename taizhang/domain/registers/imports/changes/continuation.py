@@ -17,7 +17,6 @@ may.
 
 import unicodedata
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 from difflib import SequenceMatcher
 
@@ -40,11 +39,13 @@ from taizhang.domain.registers.imports.changes.matches import (
 )
 from taizhang.domain.registers.imports.rows import NAMED, NEW, SECTION, EntryReading, Finding, Matches, TypedRow
 from taizhang.domain.registers.imports.rules import find_import_rules
+from taizhang.domain.registers.imports.tables.periods import PERIOD
 from taizhang.domain.registers.models import Entry, Layout
-from taizhang.domain.registers.values.written_texts import is_given, is_same, print_cell
+from taizhang.domain.registers.values.written_texts import find_misfit, is_given, is_same, print_cell
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import shown_text
+from taizhang.kernel.tables.values import is_no_figure
 
 # The keys of the questions.
 GONE = "gone"
@@ -89,7 +90,8 @@ def find_missing_entries(
 
 def _has_fewer_columns(reading: EntryReading, definition: RegisterDefinition, layout: Layout) -> bool:
     """Return whether a file has far fewer columns than the last one, such as only names and new amounts."""
-    outside = {definition.period, SECTION} - {""}  # These may have stood in the title or in lines between the rows.
+    # These may have stood in the title or in lines between the rows.
+    outside = {definition.period, PERIOD, SECTION} - {""}
     before = [title for title, key, *_unit in layout.columns if title and key not in outside]
     now = [title for title in reading.tables[0].head.titles if title]
     return len(now) < WHOLE_LIST * len(before)
@@ -232,17 +234,12 @@ def _pair_by_similar_name(
 
 
 def match_edited(
-    answers: Answers,
-    definition: RegisterDefinition,
-    new: Sequence[TypedRow],
-    gone: Sequence[Entry],
-    *,
-    is_for_program: bool,
+    answers: Answers, definition: RegisterDefinition, new: Sequence[TypedRow], gone: Sequence[Entry]
 ) -> tuple[Matches, list[Finding]]:
     """Match new rows to entries missing from the file that differ in only one value, and ask the user to confirm.
 
-    This detects a corrected row of a journal, or an entry with a completely new name. The rows become new entries if an
-    API client does not answer, or if the user chose to remove or finish the missing entries.
+    This detects a corrected row of a journal, or an entry with a completely new name. The rows become new entries if
+    the user chose to remove or finish the missing entries.
     """
     answer = answers.get(EDITED)
     is_settled = answer == NEW or (not answer and answers.get(GONE) in (REMOVE, FINISH))
@@ -258,10 +255,7 @@ def match_edited(
     text = gettext("%(count)s rows differ in only one value from entries that this file lacks. Are they the same?")
     options = ((SAME, gettext("Yes, update those entries")), (NEW, gettext("No, these are new entries")))
     examples = [f"{entry.name} → {name_row(typed.row, definition)}" for typed, entry in pairs.items()]
-    questions = list(_ask(answers, EDITED, text, options, examples))
-    if is_for_program and questions:
-        return {}, [replace(question, usual=NEW) for question in questions]
-    return pairs, [*questions]
+    return pairs, [*_ask(answers, EDITED, text, options, examples)]
 
 
 def _differ_in_one_value(typed: TypedRow, entry: Entry, definition: RegisterDefinition) -> bool:
@@ -287,10 +281,10 @@ def _mostly_agree(typed: TypedRow, entry: Entry) -> bool:
     return 2 * same >= max(count - 1, 1)  # One value is subtracted for the name, which is known to differ.
 
 
-def ask_finished(answers: Answers, definition: RegisterDefinition, unclear: Sequence[TypedRow]) -> Iterator[Question]:
-    """Ask whether imported rows with a finished entry's name but other values are new entries or corrections."""
-    text = gettext("%(count)s rows have the name of a finished entry, but other values. What are they?")
-    options = ((NEW, gettext("New entries")), (SAME, gettext("Corrections of the finished ones")))
+def ask_unclear(answers: Answers, definition: RegisterDefinition, unclear: Sequence[TypedRow]) -> Iterator[Question]:
+    """Ask whether imported rows that repeat a finished entry, or one of an earlier period's file, are new entries."""
+    text = gettext("%(count)s rows resemble entries that are finished or came with an earlier list. What are they?")
+    options = ((NEW, gettext("New entries")), (SAME, gettext("The same entries")))
     return _ask(answers, AGAIN, text, options, [name_row(typed.row, definition) for typed in unclear])
 
 
@@ -320,7 +314,8 @@ def _empties(typed: TypedRow, entry: Entry, code: str) -> bool:
     """Return whether the file has a column for the field `code`, whose cell is blank where the entry has a value."""
     if code not in typed.row.table.head.columns or code in typed.masked or code in typed.waiting:
         return False
-    return not is_given(typed.values, code) and is_given(entry.values, code)
+    is_filled = is_given(entry.values, code) and not is_no_figure(find_misfit(entry.values, code))
+    return is_filled and not is_given(typed.values, code)
 
 
 def _ask(

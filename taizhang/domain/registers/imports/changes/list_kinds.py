@@ -7,25 +7,31 @@ created from the list of allowances for May, and the list for June has the same 
 overwrite May. `ask_list_kind` notices the new period and asks. If the answer is one list for each period,
 `convert_list` adds a period field and gives the stored entries the period May.
 
-Only a list of things is ever converted. The conversion is collected in a `Revision`, a new version of the register, and
-so needs a user who may publish one. A `Layout` remembers an office's last file. A `FilePeriod` is a tuple, so
-`any(period)` tells whether it names anything.
+The reverse happens when only the month in its title made the first file a list by period: June's file would repeat
+every project. `ask_about_periods` asks this when names first recur, while the period can still be removed.
+
+A conversion is collected in a `Revision`, a new version of the register, and so needs a user who may publish one. A
+`Layout` remembers an office's last file. A `FilePeriod` is a tuple, so `any(period)` tells whether it names anything.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import islice
 
+from django.db.models import Count
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.columns.headings import names_period
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
-from taizhang.domain.registers.imports.changes.matches import name_row
+from taizhang.domain.registers.imports.changes.matches import name_row, read_key
 from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding, Matches, TypedRow, refuse_answer
 from taizhang.domain.registers.imports.tables.columns import is_running_number
 from taizhang.domain.registers.imports.tables.last_file import find_last_period
 from taizhang.domain.registers.imports.tables.periods import (
+    PERIOD,
     FilePeriod,
     ask_period,
     find_period,
@@ -35,6 +41,7 @@ from taizhang.domain.registers.imports.tables.periods import (
     write_period,
 )
 from taizhang.domain.registers.models import Entry, Layout
+from taizhang.domain.registers.values.cells import DAYS
 from taizhang.domain.registers.values.written_texts import field_code, is_given, is_same
 from taizhang.domain.registers.versions.revisions.revisions import Revision
 
@@ -85,6 +92,64 @@ def ask_list_kind(
     elif repeats and may_publish:
         text = gettext("The same names appear more than once in this file. What kind of list is this?")
         yield _build_question(text, reading, definition, changed, may_publish=may_publish)
+
+
+def may_lose_period(definition: RegisterDefinition) -> bool:
+    """Return whether a register's period was added by its draft, because the title of the first file named one."""
+    return definition.period == PERIOD and len(definition.keys) > 1
+
+
+def ask_about_periods(
+    reading: EntryReading,
+    definition: RegisterDefinition,
+    rows: Sequence[TypedRow],
+    matches: Matches,
+    *,
+    may_publish: bool,
+) -> Iterator[Question]:
+    """Yield the question whether new rows are the entries of another period, if they have their names."""
+    if reading.answers.get(LIST) or not may_lose_period(definition):
+        return
+    # A row that states its own period is about that period.
+    new = [typed for typed in rows if typed not in matches and PERIOD not in typed.row.table.head.columns]
+    codes = [code for code in definition.keys if code != PERIOD]
+    if not new or _is_known_as_periodic(definition, codes):
+        return
+    entries = Entry.objects.of(definition.code).active().values_list("organization", "values")
+    stored = {(owner, read_key(values, codes)) for owner, values in entries}
+    repeated = [typed for typed in new if (typed.place.organization.pk, read_key(typed.values, codes)) in stored]
+    if not repeated:
+        return
+    text = gettext("%(count)s rows have the names of entries from another period. Are they the same?")
+    options = [(ListKind.PERIODS.value, gettext("One list for each period: keep them all"))]
+    if may_publish:
+        options.insert(
+            0, (ListKind.THINGS.value, gettext("The same things each time: new values replace the old ones"))
+        )
+    else:
+        text += " " + gettext("If they are, ask somebody who may change the register to import this file.")
+    example = "、".join(name_row(typed.row, definition) for typed in repeated[:NAMED])
+    yield Question(LIST, text % {"count": len(repeated)}, len(repeated), tuple(options), example=example)
+
+
+def _is_known_as_periodic(definition: RegisterDefinition, codes: Sequence[str]) -> bool:
+    """Return whether a user has chosen one list for each period, or the key fields `codes` already recur."""
+    runs = ImportRun.objects.filter(state=ImportState.APPLIED, answers__register=definition.code)
+    if runs.filter(**{f"answers__{LIST}": ListKind.PERIODS}).exists():
+        return True
+    keys = Entry.objects.of(definition.code).active().values("organization", *(f"values__{code}" for code in codes))
+    return bool(keys.order_by().annotate(count=Count("pk")).filter(count__gt=1).exists())
+
+
+def repeats_undated_journal(reading: EntryReading, definition: RegisterDefinition, layout: Layout | None) -> bool:
+    """Return whether only the period in a journal's title tells its rows from equal ones in the last file."""
+    if layout is None or not definition.journal:
+        return False
+    table = reading.tables[0]
+    fields = [field for code, field in definition.typed_fields.items() if code in table.head.columns]
+    if any(field.type in DAYS or names_period(field.label.zh) for field in fields):
+        return False
+    return find_period(table, reading.answers).differs(find_last_period(layout))
 
 
 def _check_answer(answer: str, definition: RegisterDefinition) -> None:
@@ -170,12 +235,15 @@ def _dates_rows(definition: RegisterDefinition, code: str) -> bool:
 
 
 def convert_list(reading: EntryReading, revision: Revision) -> list[Finding]:
-    """Convert the register into a journal or a periodic list, if the user's answer asks for that.
+    """Convert the register into another kind of list, if the user's answer asks for that.
 
     The change is added to `revision`. Return the notes and questions for the user.
     """
     definition = revision.earlier
     answer = reading.answers.get(LIST)
+    if answer == ListKind.THINGS and may_lose_period(definition):
+        revision.remove_period()
+        return [gettext("The register no longer has a list for each period. Later files update its entries.")]
     if not may_be_other_kind(definition) or answer not in (ListKind.PERIODS, ListKind.JOURNAL):
         return []
     if answer == ListKind.JOURNAL:

@@ -180,19 +180,25 @@ def _index_open_entries(
     return entries_by_key
 
 
-def match_entries(definition: RegisterDefinition, stored: StoredEntries) -> tuple[Matches, list[TypedRow]]:
+def match_entries(
+    definition: RegisterDefinition, stored: StoredEntries, last_file: Collection[UUID]
+) -> tuple[Matches, list[TypedRow]]:
     """Match imported rows to stored entries, and return the matches with the rows whose match is unclear.
 
     A row is unclear if it could be either a finished entry or a new case of the same name. If several rows and entries
-    share a key, the pairs that agree in most days and values are matched first.
+    share a key, the pairs that agree in most days and values are matched first. In a journal, the entries of the
+    `last_file` are.
     """
     rows: defaultdict[Identity, list[TypedRow]] = defaultdict(list)
     for typed, identity in stored.identities.items():
         if identity in stored.found:
             rows[identity].append(typed)
-    if definition.journal:  # identical rows are counted
-        return {typed: entry for at in rows for typed, entry in zip(rows[at], stored.found[at], strict=False)}, []
     matches = Matches()
+    if definition.journal:  # Identical rows are counted.
+        for identity, equal_rows in rows.items():
+            entries = sorted(stored.found[identity], key=lambda entry: entry.pk not in last_file)
+            matches.update(zip(equal_rows, entries, strict=False))
+        return matches, []
     unclear = []
     taken = set[UUID]()
     for identity, named in rows.items():

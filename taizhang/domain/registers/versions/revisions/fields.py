@@ -157,6 +157,13 @@ class FieldRevision:
         self.fill(code, text)
         return code
 
+    def remove_period(self) -> None:
+        """Remove the period field, so that entries are identified by the other key fields alone."""
+        code = self.earlier.period
+        self.set_keys(self._keys)
+        del self._content["fields"][code]
+        set_or_remove(self._content, "columns", [other for other in self._content.get("columns", ()) if other != code])
+
     def fill(self, code: str, text: str) -> None:
         """Set the value that existing entries get if their field `code` is empty."""
         set_or_remove(self.fills, code, text)
