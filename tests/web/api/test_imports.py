@@ -148,7 +148,7 @@ def test_answers_make_or_change_no_register_without_the_right_to_publish(program
     assert list(Register.objects.values_list("code", "version")) == [("pay", 1)]
 
 
-def test_a_column_that_seems_known_is_a_fault_until_its_reason_and_six_digits_stop_no_program(program):
+def test_a_column_that_seems_known_is_a_fault_until_its_reason_and_six_digits_need_an_answer(program):
     officer = program("district_officer")
     made = send(officer, "党组织,总获得积分,申报\n甲党委,1200,180108\n乙党委,960,171231\n".encode(), "register").json()
     address = f"imports/{made['id']}"
@@ -157,7 +157,9 @@ def test_a_column_that_seems_known_is_a_fault_until_its_reason_and_six_digits_st
     assert "because:总获得积分" in drafted["faults"][0]["message"]
     assert problem(officer.post(f"{address}/application", {"id": new()})) == (422, "imports.refused-rows")
 
-    drafted = officer.post(f"{address}/answers", {"id": new(), "answers": {"because:总获得积分": "超市的积分"}}).json()
+    officer.post(f"{address}/answers", {"id": new(), "answers": {"because:总获得积分": "超市的积分"}})
+    assert officer.post(f"{address}/application", {"id": new()}).status_code == 422
+    drafted = officer.post(f"{address}/answers", {"id": new(), "answers": {"type:C": "number"}}).json()
     assert (drafted["result_counts"]["new"], drafted["result_counts"]["sum"]) == (2, 2)
     assert officer.post(f"{address}/application", {"id": new()}).json()["added"] == 2
     fields = Register.objects.get().definition.fields
