@@ -3,7 +3,7 @@
 No message quotes a member's amount, because that would reveal an income.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
 
@@ -12,8 +12,9 @@ from django.db.models import Count, Max, Sum
 from taizhang.core.doubts import Doubt
 from taizhang.kernel.dues.amounts import ZERO, format_yuan
 from taizhang.kernel.dues.bands import Band
-from taizhang.kernel.dues.ledger import MonthlyAssessment
+from taizhang.kernel.dues.ledger import MonthlyAssessment, Receipt
 from taizhang.kernel.dues.months import Month, as_period
+from taizhang.kernel.dues.sheets import SheetPayment
 from taizhang.kernel.errors import N_
 from taizhang.modules.dues.members import Member
 from taizhang.modules.dues.models import Collection, Payment
@@ -45,6 +46,24 @@ def find_assessment_doubts(name: str, band: Band, amount: Decimal, before: Month
         factor = round(max(new, old) / min(new, old))
         remedy = N_("Check the number of digits, and that it is not the income of a year.")
         yield Doubt(rule, remedy, code="dues.unlike-base", name=name, factor=factor, amount=amount)
+
+
+def find_repetition_doubts(name: str, paid: SheetPayment, others: Iterable[Receipt]) -> Iterator[Doubt]:
+    """Yield a warning if an imported payment has the day and amount of one of the `others`, which are for other months.
+
+    That happens when last month's rows remain below a new title.
+    """
+    same = (receipt for receipt in others if (receipt.paid_on, receipt.amount) == (paid.day, paid.amount))
+    if receipt := next(same, None):
+        yield Doubt(
+            N_("The payment of {name} for {month} has the same day and amount as the one recorded for {recorded}."),
+            N_("If it is the same payment, leave its row out."),
+            code="dues.repeated-payment",
+            name=name,
+            month=as_period(paid.month),
+            recorded=as_period(receipt.month),
+            amount=paid.amount,
+        )
 
 
 def find_payment_doubts(name: str, amount: Decimal, month: Month) -> Iterator[Doubt]:

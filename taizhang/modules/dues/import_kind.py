@@ -4,7 +4,7 @@ The file is deleted afterwards, and no member's income is stored.
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 from hashlib import sha256
@@ -37,6 +37,7 @@ from taizhang.modules.dues.models import Collection
 from taizhang.modules.dues.sheet_questions import PAID_THROUGH, ask_about_lines, ask_about_sheet, list_open
 from taizhang.modules.dues.sheet_results import list_line_results
 from taizhang.modules.dues.sheet_views import ask_for_periods, list_meanings, list_warnings, show_table
+from taizhang.modules.dues.unread_columns import ask_about_time_columns
 
 # The page of the branch's account supplies the `BRANCH` answer, which names the branch.
 KIND = "dues"
@@ -149,8 +150,14 @@ def _show_tables(reading: DuesSheetReading, lines: list[PlannedRow]) -> list[Tab
 def _list_questions(reading: DuesSheetReading, lines: list[PlannedRow], views: list[TableView]) -> tuple[Question, ...]:
     """Return the open questions to ask the user about a dues file.
 
-    Questions about single amounts come only once those about periods and sheets are answered.
+    Those about unread columns come first, then those about periods and sheets, and lastly those about single amounts.
     """
+    if unread := [
+        replace(question, file=reading.label(table.table.sheet.name))
+        for table in reading.tables
+        for question in ask_about_time_columns(table, reading.today)
+    ]:
+        return tuple(unread)
     first = [question for view in views for question in ask_for_periods(view)]
     for name, tables in groupby(reading.tables, lambda each: each.table.sheet.name):
         first += ask_about_sheet(list(tables), reading.label(name), reading.today)

@@ -31,7 +31,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.text.names import normal_name
 from taizhang.modules.dues.accounts import find_booking_day, find_first_open_day
-from taizhang.modules.dues.doubts import find_assessment_doubts, find_payment_doubts
+from taizhang.modules.dues.doubts import find_assessment_doubts, find_payment_doubts, find_repetition_doubts
 from taizhang.modules.dues.members import Member, load_branch, temporary_branch_error
 from taizhang.modules.dues.models import Assessment, Payment
 
@@ -207,6 +207,8 @@ class _Planner:
         is_remainder = has_payment and amount == month.owed
         if not is_remainder:
             line.doubts.extend(find_payment_doubts(member.name, amount, month))
+        unlisted = (receipt for receipt in member.ledger.receipts if not self.listed.get((member.id, receipt.month)))
+        line.doubts.extend(find_repetition_doubts(member.name, paid, unlisted))
         self._add_payment(line, member, paid, amount)
 
     @staticmethod

@@ -125,6 +125,26 @@ def test_the_period_of_the_amount_due_is_remembered_and_that_of_a_payment_is_not
     assert list_questions(offer("2018年党费\n姓名,实交金额\n王师傅,41")) == ["type:B2"]
 
 
+@pytest.mark.parametrize("months", ["2018年3月", "3", "2018.03", "三月份", "2018-03"])
+def test_the_months_in_an_unread_column_are_asked_about_before_the_title_decides(town, months):
+    run = offer(f"2018年5月党费收缴表\n姓名,月缴党费,哪个月的,实缴金额\n王师傅,40,{months},40")
+    assert list_questions(run) == ["meaning:C2"]
+    import_runs.answer(run=run, answers={"meaning:C2": "months"}, **RIGHTS)
+    assert store(run) == ["40,2018-03-01"]
+
+
+def test_unread_columns_that_agree_with_the_title_ask_nothing(town):
+    heads = "序号,姓名,性别,入党年月,党小组,月缴党费,哪个月的,实缴金额,其他,经手人"
+    assert list_questions(offer(f"2018年5月党费\n{heads}\n1,王师傅,男,2017.07,2,40,5月,40,12.5,周建华")) == []
+
+
+def test_the_same_payment_below_the_next_title_is_asked_about(town):
+    sheet = "2018年{}月党费\n姓名,每月应交,实交金额,交纳日期\n王师傅,40,40,2018-04-09"
+    store(offer(sheet.format(4)))
+    assert list_questions(offer(sheet.format(4))) == []
+    assert list_questions(offer(sheet.format(5))) == ["doubt:dues.repeated-payment"]
+
+
 def offer_payments(*payments: str):
     """Offer a list of payments for March, of which each is an amount and a day."""
     rows = (f"王师傅,40,2018年3月,{payment}" for payment in payments)

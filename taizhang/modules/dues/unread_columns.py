@@ -1,0 +1,76 @@
+"""Recognise the unread columns of a sheet of dues that date the payment of a row, whatever their headings."""
+
+import re
+from collections.abc import Iterator
+from datetime import date
+from functools import partial
+from typing import Any
+
+from taizhang.core.import_questions import Question
+from taizhang.domain.imports.checks.unread_columns import Cells, ask_about_unread_columns, names_other_day
+from taizhang.domain.imports.table_views import Options
+from taizhang.kernel.dues.sheet_columns import Meaning
+from taizhang.kernel.dues.sheet_periods import list_years, names_months, split_months
+from taizhang.kernel.dues.sheets import DuesRow, DuesTable
+from taizhang.kernel.tables.cells import shown_text
+from taizhang.modules.dues.sheet_views import list_meanings
+
+TIMES = (Meaning.MONTHS, Meaning.YEAR, Meaning.DAY)
+YEAR = re.compile(r"(20\d\d)(?:年度?)?")
+# Matches a cell that has only a date: 2018-03-05, 20180305, 3月5日.
+DAY = re.compile(r"20\d\d[年./-]\d\d?[月./-]\d\d?[日号]?|20\d{6}|\d\d?月\d\d?[日号]")
+NUMBER = re.compile(r"[\d.]{1,5}")
+# Matches the heading of a column whose small numbers are counts, amounts or groups rather than months.
+OF_NUMBERS = re.compile(r"[数额元率例龄档级组号]|金|费$")
+
+
+def ask_about_time_columns(table: DuesTable, today: date) -> Iterator[Question]:
+    """Yield a question for each unread column that dates a row's payment otherwise than it would be recorded."""
+    if table.is_usable:
+        read = {column.place for column in table.columns}
+        yield from ask_about_unread_columns(table.table, partial(_recognise_times, table, today), read)
+
+
+def _recognise_times(table: DuesTable, today: date, heading: str, cells: Cells) -> Options:
+    if names_other_day(heading):
+        return ()
+    dated = [(row, cells[row.number]) for row in table.rows if row.number in cells]
+    is_contradicted = any(_names_other_year(row, cell, today) for row, cell in dated)
+    # Amounts below the heading of a month need no other column to date them.
+    titles = table.table.head.parts
+    if any(not any(map(names_months, titles[column.place])) for column in table.find(Meaning.PAID)):
+        has_new_days = not table.find(Meaning.DAY) and any(_is_day(cell) for _row, cell in dated)
+        is_contradicted = is_contradicted or has_new_days or _has_other_months(heading, dated, today)
+    return tuple(option for option in list_meanings() if option[0] in TIMES) if is_contradicted else ()
+
+
+def _names_other_year(row: DuesRow, cell: Any, today: date) -> bool:
+    match = YEAR.fullmatch(shown_text(cell))
+    return match is not None and int(match[1]) in {today.year - 1, today.year} - {row.year}
+
+
+def _is_day(cell: Any) -> bool:
+    return isinstance(cell, date) or DAY.fullmatch(shown_text(cell)) is not None
+
+
+def _has_other_months(heading: str, dated: list[tuple[DuesRow, Any]], today: date) -> bool:
+    """Check whether any of the cells in `dated` names other months than those for which its row would be recorded."""
+    texts = [(row, f"{cell.year}年{cell.month}月" if _is_month(cell) else shown_text(cell)) for row, cell in dated]
+    numbers = [text for _row, text in texts if NUMBER.fullmatch(text)]
+    # A bare 3 is March only in a column of such numbers, unless they count the rows.
+    is_counting = numbers == [str(number) for number in range(1, len(numbers) + 1)] and "月" not in heading
+    if is_counting or OF_NUMBERS.search(heading) or not all(map(names_months, numbers)):
+        texts = [(row, text) for row, text in texts if text not in numbers]
+    return any(_names_other_months(row, text, today) for row, text in texts)
+
+
+def _is_month(cell: Any) -> bool:
+    """Check whether `cell` is a date that a spreadsheet may have made of a month."""
+    return isinstance(cell, date) and cell.day == 1
+
+
+def _names_other_months(row: DuesRow, text: str, today: date) -> bool:
+    if not names_months(text) or any(year < today.year - 1 for year in list_years(text)):
+        return False
+    months = split_months(text)[0]
+    return months is None or months.in_year(row.year).days != sorted({paid.month for paid in row.payments})
