@@ -137,7 +137,11 @@ def test_secretaries_stand_at_their_villages_and_never_at_a_sheet():
 
 def test_another_secretary_in_the_list_takes_the_post_from_today_until_that_is_undone(county):
     rows = [["党组织", "姓名", "职务"], ["汇金社区第一支部", "王师傅", "书记"]]
-    run = offered({"书记": rows}).run
+    (question,) = offered({"书记": rows}).run.open_questions
+    assert "王师傅 would replace 周建华" in question["text"]
+    kept = offered({"书记": rows}, posts="keep")
+    assert (kept.run.changed, kept.run.questions, kept.left_out) == (0, [], 1)
+    run = offered({"书记": rows}, posts="replace").run
     assert (run.added, run.changed, run.refused) == (0, 1, [])
     done = apply_in_transaction(run=run, **GIVEN)
     held = Post.objects.filter(organization__code="HJ1", kind="secretary").order_by("starts_on")
@@ -151,6 +155,8 @@ def test_another_secretary_in_the_list_takes_the_post_from_today_until_that_is_u
 
 def test_a_list_fills_a_post_that_was_vacated_earlier(county):
     end_post(post=county.secretary.person.posts.get(), on=DAY - timedelta(days=30), by=SEED)
+    (question,) = offered({"书记": [["党组织", "姓名", "职务"], ["汇金社区第一支部", "周建华", "书记"]]}).run.questions
+    assert question["key"] == "posts", "an old list does not give an ended post back by itself"
     run = offered({"书记": [["党组织", "姓名", "职务"], ["汇金社区第一支部", "王师傅", "书记"]]}).run
     assert (run.added, run.refused) == (1, [])
     apply_in_transaction(run=run, **GIVEN)

@@ -76,23 +76,23 @@ def test_the_next_roster_shows_what_it_corrects_and_ends(branch):
     }
 
 
-def test_a_branch_that_only_the_title_names_is_proposed_and_can_be_overruled(branch):
+def test_a_branch_that_only_the_title_names_is_asked_about_only_if_a_row_names_another(branch):
     rows = [[f"{BRANCH}党员名册"], ["姓名", "入党日期"], ["钱甲", "2001.07"]]
     preview = preview_rows(rows)
     ground = f"入党日期 2001-07, more than two years ago · Branch from the title “{BRANCH}党员名册”"
     assert read_lines(preview)["new"]["钱甲"][1] == ground
-    assert [(question["key"], question["usual"]) for question in preview.run.questions] == [("titles", "yes")]
-    assert list_keys(preview_rows(rows, {"titles": "no"})) == ["branch"]
-    outcome, ground = read_lines(preview_rows(rows, {"titles": "no", "branch": "汇金社区第一支部"}))["new"]["钱甲"]
-    assert "汇金社区第一支部" in outcome and ground.endswith("Your answer about the branch")
-    assert import_rows(rows).added == 1
-    assert preview_rows(rows).run.questions == []
+    assert preview.run.questions == []
+    rows = [rows[0], [*rows[1], "转接至"], [*rows[2], "汇金社区第一支部"]]
+    assert list_keys(preview_rows(rows)) == ["meaning:Sheet1!C2"]
+    assert "汇金社区第一支部" in read_lines(preview_rows(rows, {"meaning:C": "branch"}))["new"]["钱甲"][0]
+    assert BRANCH in read_lines(preview_rows(rows, {"meaning:C": "-"}))["new"]["钱甲"][0]
 
 
 def test_a_list_shows_where_it_places_organisations_and_whom_it_replaces(branch):
     import_rows([HEADS, member("赵甲", 1, 党内职务="书记"), member("赵乙", 2)])
     rows = [["党组织名称", "成立日期", "书记"], ["汇金社区第十支部", "", "外人"], [BRANCH, "2016-03-01", "赵乙"]]
-    lines = read_lines(preview_rows(rows))
+    assert list_keys(preview_rows(rows)) == ["posts"]
+    lines = read_lines(preview_rows(rows, {"posts": "replace"}))
     assert lines["new"]["汇金社区第十支部"][1] == "Parent from its name · Category from its name or its parent"
     assert lines["changed"][BRANCH][0] == "成立日期 2010-01-01 → 2016-03-01"
     assert lines["changed"]["赵乙"][0].startswith("Secretary 赵甲 → 赵乙")
@@ -101,7 +101,7 @@ def test_a_list_shows_where_it_places_organisations_and_whom_it_replaces(branch)
 
     # A bracket that denies the post must not replace the secretary.
     for post, is_asked in (("书记（已免）", True), ("书记（2017年3月离任）", True), ("书记（2018年起）", False)):
-        preview = preview_rows([["姓名", "党组织", "职务"], ["赵乙", BRANCH, post]])
+        preview = preview_rows([["姓名", "党组织", "职务"], ["赵乙", BRANCH, post]], {"posts": "replace"})
         assert list_keys(preview) == ([f"word:kind:{post}"] if is_asked else [])
         assert ("ended" in read_lines(preview)) is not is_asked
 

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.policy import roles
 from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
@@ -22,8 +23,8 @@ def build_roster(*posts: str, **cells):
     return workbook(*(member(100 + place, branch=BRANCH, post=post, **cells) for place, post in enumerate(posts)))
 
 
-def take(file):
-    run = offer(file).run
+def take(file, **answers):
+    run = offer(file, answers=answers).run
     return apply_in_transaction(run=run, where=WholeTree(), by=SEED, fictional=True)
 
 
@@ -56,7 +57,7 @@ def test_posts_come_with_the_roster_and_go_when_it_is_undone(cast):
         member(100 + place, branch=BRANCH, post=post) for place, post in enumerate(("书记", "组织委员", "党委书记"))
     ]
     withheld = [member(103, post="书记"), member(104, branch=BRANCH, post="委员", **probationary)]
-    run = take(workbook(*given, *withheld))
+    run = take(workbook(*given, *withheld), posts="keep")
 
     # A post that cannot be given is named, and its member is stored.
     assert (run.added, list_posts()) == (5, {("赵小甲", "secretary"), ("赵小乙", "organization")})
@@ -65,6 +66,20 @@ def test_posts_come_with_the_roster_and_go_when_it_is_undone(cast):
 
     undo_import(run=run, by=SEED)
     assert list_posts() == set()
+
+
+def test_a_roster_replaces_a_secretary_only_on_an_answer(cast):
+    def name_secretary() -> str:
+        return Post.objects.on(SEED.on).get(organization=cast.first, kind="secretary").person.name
+
+    successor = member(103, post="书记")
+    assert [question["key"] for question in offer(workbook(successor)).run.open_questions] == ["posts"]
+    run = take(workbook(successor), posts="replace")
+    assert (name_secretary(), roles(cast.reloaded("secretary"), SEED.on)) == ("赵小丁", ())
+    assert offer(workbook(successor)).run.questions == []
+
+    undo_import(run=run, by=SEED)
+    assert (name_secretary(), roles(cast.reloaded("secretary"), SEED.on)) == ("周建华", ("secretary",))
 
 
 def test_a_later_roster_adds_a_post_once_and_from_today_and_does_not_bring_it_back(cast):

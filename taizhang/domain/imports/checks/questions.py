@@ -1,13 +1,14 @@
-"""Questions that an importer can ask about the structure of its tables and about remarks in their rows."""
+"""Questions that an importer can ask about its tables, about remarks in their rows, and about several cases at once."""
 
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
 
 from django.utils.translation import gettext
 
-from taizhang.core.import_questions import Question
-from taizhang.domain.imports.cells import format_row_numbers
+from taizhang.core.import_questions import Answers, Question
+from taizhang.domain.imports.cells import format_row_numbers, name_some
 from taizhang.domain.imports.table_views import Options
 from taizhang.domain.orgs.details import list_headings
 from taizhang.kernel.tables.corrections import LEFT_OUT, Role, name_column
@@ -15,6 +16,41 @@ from taizhang.kernel.tables.sheets import Table
 
 MOST_DOUBTS = 20  # The most rows of one table that are asked about at a time.
 AS_WRITTEN = "as-written"  # The answer that imports the rows regardless of their remarks.
+EACH = "each"  # The answer that splits a `JointQuestion` into one question for each case.
+MOST_NAMED = 100  # The most cases that a `JointQuestion` names.
+
+
+@dataclass(slots=True)
+class JointQuestion:
+    """One question about all cases of one cause, which the user may also answer for each case, under `KEY:NAME`.
+
+    The importer calls `decide` for each case, and then `ask`. `text` has the placeholder `%(cases)s`.
+    """
+
+    key: str
+    text: str
+    options: Options
+    answers: Answers
+    _open: dict[str, str] = field(default_factory=dict)  # The descriptions of the undecided cases, by their own keys.
+
+    def decide(self, name: str, description: str) -> str:
+        """Return the user's answer about the case `name`. If there is none, return "" and note the case as open."""
+        case_key = f"{self.key}:{name}"
+        answer = self.answers.get(case_key) or self.answers.get(self.key, "")
+        if answer in dict(self.options):
+            return answer
+        self._open[case_key] = description
+        return ""
+
+    def ask(self) -> Iterator[Question]:
+        """Yield the question about the open cases, or one for each if the user chose to decide them separately."""
+        if self.answers.get(self.key) == EACH:
+            for case_key, description in self._open.items():
+                yield Question(case_key, self.text % {"cases": description}, 1, self.options)
+        elif cases := list(self._open.values()):
+            separately = ((EACH, gettext("Decide each case separately")),) if len(cases) > 1 else ()
+            text = self.text % {"cases": name_some(cases, MOST_NAMED)}
+            yield Question(self.key, text, len(cases), (*self.options, *separately))
 
 
 def ask_about_tables(tables: Iterable[Table], subject: str) -> Iterator[Question]:

@@ -1,8 +1,11 @@
 """Find the column that names each row's organisation, by checking its cells against the known organisations."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, Protocol
 
+from taizhang.domain.imports.finder.directory import KnownOrganization
+from taizhang.domain.imports.finder.names import core_name
 from taizhang.kernel.tables.cells import cell_text, is_empty
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
@@ -11,6 +14,7 @@ MOST_WORDS = 200  # How many distinct cells of a column are examined.
 LONGEST_NAME = 60
 # The share of the distinct cells that must name known organisations. The others may be misspelt or new.
 KNOWN_SHARE = 0.6
+BRANCH_NAME = re.compile(r"\w{1,40}(?:支部|总支)(?:委员会)?")
 OTHER_PLACES = (
     "住",
     "户",
@@ -86,6 +90,14 @@ def columns_like_places(table: Table) -> Iterator[str]:
         words = set(column_texts(table, column).values())
         if title and words and sum(plain_word(word).endswith(endings) for word in words) > len(words) / 2:
             yield title
+
+
+def names_other_branch(text: str, organization: KnownOrganization) -> bool:
+    """Check whether `text` is the name of a branch, known or not, but neither of `organization` nor of one above it."""
+    if not BRANCH_NAME.fullmatch(plain_word(text)):
+        return False
+    names = (known.name for known in (organization, *organization.all_above()))
+    return not any(core_name(name).endswith(core_name(text)) for name in names)
 
 
 def assign_place_column(rows: Iterable[ParsedRow], table: Table, key: str, column: int) -> None:

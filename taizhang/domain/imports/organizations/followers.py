@@ -3,13 +3,15 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
-from itertools import takewhile
+from itertools import groupby, takewhile
+from operator import attrgetter
 from typing import NamedTuple
 
 from django.utils.translation import gettext
 
-from taizhang.core.import_questions import Question
+from taizhang.core.import_questions import Answers
 from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.checks.questions import JointQuestion
 from taizhang.domain.imports.finder.directory import KnownOrganization
 from taizhang.domain.imports.finder.names import name_variants, own_places, parse_kind, parse_kind_word
 from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
@@ -32,27 +34,31 @@ class _Row(NamedTuple):
 def resolve_following_branches(
     lists: Sequence[OrganizationList], new: dict[ListRow, KnownOrganization], district: str
 ) -> None:
-    """Ask whether new branches belong below the new organisation listed before them, and if so move them there.
+    """Ask once for each file whether new branches belong below the new organisation before them, and move them."""
+    for _file, file_lists in groupby(lists, attrgetter("prefix")):
+        first, *others = file_lists
+        question = _build_question(first.answers)
+        for listing in (first, *others):
+            _settle_list(listing, new, district, question)
+        for open_question in question.ask():
+            first.ask(open_question, ())
 
-    Without an answer they stay where the list puts them, so the question does not block an API client.
-    """
-    for listing in lists:
-        _settle_list(listing, new, district)
 
-
-def _settle_list(listing: OrganizationList, new: dict[ListRow, KnownOrganization], district: str) -> None:
+def _settle_list(
+    listing: OrganizationList, new: dict[ListRow, KnownOrganization], district: str, question: JointQuestion
+) -> None:
     rows = list(_read_rows(listing, new))
     name_counts = Counter(organization.name for organization in new.values())
     for position, head in enumerate(rows):
         followers = [] if head.is_branch else _find_followers(head, rows[position + 1 :], district)
+        if not followers:
+            continue
         name = head.organization.name
-        key = f"below:{name}" if name_counts[name] == 1 else f"below:{name}#{_name_row(listing, head)}"
-        answer = listing.answers.get(key)
-        if answer == YES:
+        case = name if name_counts[name] == 1 else f"{name}#{_name_row(listing, head)}"
+        branches = name_some([row.organization.name for row in followers], len(followers))
+        if question.decide(case, f"{name}（{branches}）") == YES:
             for follower in followers:
                 follower.organization.above = head.organization
-        elif followers and answer != NO:
-            listing.ask(_ask(key, head, followers), ())
 
 
 def _read_rows(listing: OrganizationList, new: dict[ListRow, KnownOrganization]) -> Iterator[_Row]:
@@ -98,11 +104,10 @@ def _find_summands(head: _Row, beside: Sequence[_Row]) -> list[_Row]:
     return []
 
 
-def _ask(key: str, head: _Row, followers: Sequence[_Row]) -> Question:
+def _build_question(answers: Answers) -> JointQuestion:
     text = gettext(
-        "The list puts these branches beside {name}, but their names or their numbers of members suggest that they "
-        "belong below it: {branches}. Do they?"
+        "The list puts the branches in brackets beside these organisations, but their names or their numbers of "
+        "members suggest that they belong below them: %(cases)s. Do they?"
     )
-    branches = name_some([row.organization.name for row in followers], len(followers))
     options = ((YES, gettext("Yes, place them below it")), (NO, gettext("No, leave them beside it")))
-    return Question(key, text.format(name=head.organization.name, branches=branches), len(followers), options, usual=NO)
+    return JointQuestion("below", text, options, answers)

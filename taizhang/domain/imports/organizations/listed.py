@@ -63,6 +63,11 @@ class OrganizationList:
     prefix: str = ""  # The prefix of the keys of its questions, if there are several files.
     questions: dict[str, Question] = field(default_factory=dict)  # Keyed by the question's key.
 
+    @property
+    def all_titles(self) -> tuple[str, ...]:
+        """The `titles` and the name of the file, which `titles` has only if several were uploaded."""
+        return self.titles if self.prefix else (*self.titles, self.answers.get("file", ""))
+
     def ask(self, question: Question, rows: Iterable[ListRow]) -> None:
         """Add `question` to the list, and mark `rows` as waiting for its answer."""
         self.questions[question.key] = question

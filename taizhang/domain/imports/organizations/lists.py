@@ -27,10 +27,17 @@ from taizhang.domain.imports.checks.questions import ask_about_tables
 from taizhang.domain.imports.files.sheets import load_sheets, open_files
 from taizhang.domain.imports.organizations.divisions import DivisionList, read_division_tables
 from taizhang.domain.imports.organizations.listed import OrganizationList, read_list
+from taizhang.domain.imports.organizations.post_columns import (
+    ask_about_post_columns,
+    ask_about_term_columns,
+    leave_out_ended_terms,
+)
 from taizhang.domain.imports.organizations.subjects import (
     ask_about_secretaries,
     find_subject_tables,
+    has_subject_answer,
     list_subjects,
+    lists_secretaries,
     recognise_tables,
 )
 from taizhang.domain.imports.organizations.words import interpret_words
@@ -234,15 +241,28 @@ def _read_lists(files: DistrictFiles, file: ReadFile, reader: CellParser) -> Non
         if subject in ("organization", "post"):
             listing = read_list(subject, table, file.label([table]), file_reader, PurePath(file.name).stem)
             listing.prefix = file.name
-            is_guessed = subject == "post" and not files.about
-            name = file.name or file_reader.answers.get("file", "")
-            # A list that was only guessed to hold posts may be a roster, so its words are not interpreted yet.
-            if is_guessed and (question := ask_about_secretaries(table, name, answers_of(file.name, reader.answers))):
-                listing.ask(question, listing.rows)
+            if subject == "post":
+                _interpret_posts(listing, files, reader.today)
             else:
-                interpret_words(listing)
+                interpret_words(listing, lists_secretaries=False)
             (files.organizations if subject == "organization" else files.posts).append(listing)
     files.files.append(file)
+
+
+def _interpret_posts(listing: OrganizationList, files: DistrictFiles, today: date) -> None:
+    """Set the post of each row of a list of posts, unless it must first be asked what the table or a column holds."""
+    answers = answers_of(listing.prefix, files.answers)
+    ask_about_post_columns(listing)
+    if listing.questions:
+        return
+    # A list that was only guessed to hold posts may be a roster.
+    if not files.about and (question := ask_about_secretaries(listing, answers)):
+        listing.ask(question, listing.rows)
+        return
+    is_chosen = bool(files.about) or has_subject_answer(listing.table, answers)
+    interpret_words(listing, lists_secretaries=lists_secretaries(listing, is_chosen=is_chosen))
+    ask_about_term_columns(listing, today)
+    leave_out_ended_terms(listing, today)
 
 
 def _read_rosters(files: DistrictFiles, reader: CellParser) -> None:

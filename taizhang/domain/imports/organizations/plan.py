@@ -38,8 +38,9 @@ from taizhang.domain.imports.rosters.members import (
     note_missing_members,
     plan_settled_roster,
 )
+from taizhang.domain.imports.rosters.post_conflicts import build_post_question
 from taizhang.domain.imports.rosters.posts import write_roster_posts
-from taizhang.domain.imports.rosters.titled_branches import ask_about_titles, trusts_titles
+from taizhang.domain.imports.rosters.titled_branches import ask_about_branch_columns
 from taizhang.domain.orgs.actions.posts import open_missing_offices
 from taizhang.domain.orgs.signals import posts_listed
 from taizhang.kernel.errors import N_, Refused
@@ -139,16 +140,18 @@ def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
         planned.rosters.append(plan_settled_roster(settler, by.on, lock=True))
         about += write_people(planned.rosters[-1], by, step).about
     note_missing_members(planned.rosters, by.on)
+    members = [row for _label, roster in files.rosters for row in roster.rows]
+    for file in files.files:
+        for question in ask_about_branch_columns(file.of("member"), members):
+            files.asked.append(replace(question, key=file_key(file.name, question.key), file=file.name))
     _appoint(planned, by)
-    entering = [row for roster in planned.rosters for row in roster.entering]
-    files.asked += ask_about_titles(entering, files.answers)
     return about
 
 
 def _appoint(planned: DistrictPlan, by: Actor) -> None:
     """Appoint the holders of posts, and open the offices and accounts that they need.
 
-    The lists are handled before the rosters, so that a list wins if a roster names another secretary.
+    The lists are handled before the rosters, so the user is asked if a roster names another secretary than a list.
     """
     files = planned.files
     where = planned.where
@@ -156,16 +159,20 @@ def _appoint(planned: DistrictPlan, by: Actor) -> None:
         *nominees_of_organizations(planned.organizations.all()),
         *nominees_of_posts(files.posts, {question.file for question in files.asked}),
     ]
-    planned.posts = appoint_nominees(nominees, where, by)
+    post_question = build_post_question(files.answers)
+    planned.posts = appoint_nominees(nominees, post_question, where, by)
     posts = planned.posts.posts
     if posts:
         planned.offices = len(open_missing_offices(posts, by))
         answers = posts_listed.send(sender=DistrictPlan, posts=posts, by=by)
         planned.accounts = sum(int(count or 0) for _receiver, count in answers)
     for roster in planned.rosters:
-        post_count, account_count = write_roster_posts(roster, by)
+        post_count, account_count = write_roster_posts(roster, post_question, by)
         planned.roster_posts += post_count
         planned.accounts += account_count
+    # Other answers may change whom the files name for a post, so this question comes last.
+    if all(question.usual for question in files.questions):
+        files.asked += post_question.ask()
 
 
 def _settle_rosters(files: DistrictFiles, branches: Branches) -> list[BranchResolver]:
@@ -175,8 +182,7 @@ def _settle_rosters(files: DistrictFiles, branches: Branches) -> list[BranchReso
     """
     unprefixed_answers = answers_of("", files.answers)
     several = len(files.rosters) > 1
-    reads_titles = trusts_titles(files.answers)
-    resolvers = [BranchResolver(roster, branches, reads_titles=reads_titles) for _label, roster in files.rosters]
+    resolvers = [BranchResolver(roster, branches) for _label, roster in files.rosters]
     for resolver in resolvers:
         resolver.use(resolver.roster.answers)
     asking = [resolver for resolver in resolvers if resolver.open]

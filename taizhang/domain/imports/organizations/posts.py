@@ -1,7 +1,7 @@
 """Appoint the people whom imported lists name for posts.
 
 `nominees_of_organizations` and `nominees_of_posts` turn rows into `Nominee` objects. `appoint_nominees` matches each
-with a stored formal member, skips posts that are already held, ends the term of a replaced secretary, and writes the
+with a stored formal member, skips posts that are already held, asks before it replaces a secretary, and writes the
 new posts. A stranger is a nominee who matches no member.
 
 In a list of posts, `row.may_be` holds the candidate organisations of the post. `row.home` holds those in which the
@@ -18,6 +18,7 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import chain
+from operator import attrgetter
 from typing import Any
 from uuid import UUID
 
@@ -26,10 +27,13 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import ImportScope, name_some
+from taizhang.domain.imports.checks.questions import JointQuestion
 from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, require_one
 from taizhang.domain.imports.finder.finder import Finder, Naming
 from taizhang.domain.imports.finder.places import detect_place_column, fill_down
 from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
+from taizhang.domain.imports.organizations.post_columns import ask_about_place_columns
+from taizhang.domain.imports.rosters.post_conflicts import KEEP, REPLACE, decide_post, find_sitting_secretary
 from taizhang.domain.imports.rosters.row_checks import agrees_with_stored_day
 from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry, release_holder, write_posts
 from taizhang.domain.orgs.fields import ONE_DAY
@@ -74,6 +78,7 @@ class AppointmentResult:
     replaced: list[tuple[Nominee, Post]] = field(default_factory=list)  # New posts that replace another secretary.
     unchanged: list[Nominee] = field(default_factory=list)
     strangers: list[Nominee] = field(default_factory=list)
+    waiting: list[Nominee] = field(default_factory=list)  # Those in lists of posts who wait for an answer.
 
     @property
     def posts(self) -> list[Post]:
@@ -107,6 +112,7 @@ def match_post_organizations(lists: Sequence[OrganizationList], directory: Direc
             places = [row.values[key] for key in PLACES if key in row.values] or list(filter(None, [row.section]))
             row.named = places[0] if places else ""
             row.may_be = finder.find(Naming(row.named, places=tuple(places[1:]), titles=(row.section, *listing.titles)))
+        ask_about_place_columns(listing, finder)
         _settle_offices(listing, finder)
 
 
@@ -189,8 +195,13 @@ def nominees_of_posts(lists: Sequence[OrganizationList], waiting: Container[str]
                 listing.refuse(row, "organization", refusal)
 
 
-def appoint_nominees(nominees: Sequence[Nominee], where: ImportScope, by: Actor) -> AppointmentResult:
-    """Appoint `nominees` to their posts in a fixed number of queries, recording each refusal in the nominee's list."""
+def appoint_nominees(
+    nominees: Sequence[Nominee], question: JointQuestion, where: ImportScope, by: Actor
+) -> AppointmentResult:
+    """Appoint `nominees` to their posts in a fixed number of queries, recording each refusal in the nominee's list.
+
+    `question` decides whether a sitting secretary is replaced, and whether an ended post is given back.
+    """
     result = AppointmentResult()
     matched = _match_members(nominees, _People(nominees, where, by.on), result)
     entries = _build_entries(matched)
@@ -204,6 +215,10 @@ def appoint_nominees(nominees: Sequence[Nominee], where: ImportScope, by: Actor)
             result.unchanged.append(nominee)
             continue
         replaced = _find_replaced(checker, entry, listed)
+        overruled = replaced or _find_ended_term(checker, nominee, entry)
+        if overruled and (answer := decide_post(question, entry, overruled, nominee.at.name)) != REPLACE:
+            _withhold(nominee, answer, result)
+            continue
         if replaced:
             entry = _release(replaced, nominee, entry, by)
             nominee.before = replaced.person.name
@@ -269,9 +284,26 @@ def _find_replaced(appointing: AppointmentChecker, entry: PostEntry, listed: Con
 
     Nobody is replaced if the imported lists also name the current secretary for that organisation.
     """
-    held = appointing.held.get(entry.organization.pk, ()) if entry.kind is PostKind.SECRETARY else ()
-    current = next((post for post in held if post.kind == entry.kind and post.ends_on is None), None)
+    current = find_sitting_secretary(appointing.held.get(entry.organization.pk, ()), entry)
     return None if current is None or (current.person_id, entry.organization.pk) in listed else current
+
+
+def _find_ended_term(appointing: AppointmentChecker, nominee: Nominee, entry: PostEntry) -> Post | None:
+    """Return the nominee's last term in the same post, unless there is none or the row says when the new one begins."""
+    if "starts_on" in nominee.row.values:
+        return None
+    held = appointing.held.get(entry.organization.pk, ())
+    terms = (post for post in held if post.person_id == entry.person.pk and post.kind == entry.kind)
+    return max(terms, key=attrgetter("starts_on"), default=None)
+
+
+def _withhold(nominee: Nominee, answer: str, result: AppointmentResult) -> None:
+    """Record that `nominee` is not appointed, because the user keeps the stored post or has not answered yet."""
+    # The row of an organisation is stored without this cell, whereas a row of a list of posts has nothing else.
+    if nominee.list.about != "post":
+        nominee.row.unstored.append(nominee.key)
+    elif answer != KEEP:
+        result.waiting.append(nominee)
 
 
 def _release(post: Post, nominee: Nominee, entry: PostEntry, by: Actor) -> PostEntry:

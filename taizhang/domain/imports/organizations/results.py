@@ -12,6 +12,7 @@ from taizhang.domain.imports.organizations.listed import ListRow, OrganizationLi
 from taizhang.domain.imports.organizations.organizations import ListedOrganization
 from taizhang.domain.imports.organizations.plan import DistrictPlan
 from taizhang.domain.imports.organizations.posts import Nominee
+from taizhang.domain.imports.organizations.words import NO_POST
 from taizhang.domain.imports.results import Effect, ResultLine, describe_change, join_parts
 from taizhang.domain.imports.rosters.results import list_roster_results
 from taizhang.domain.orgs.kinds import Kind
@@ -158,6 +159,8 @@ def _explain_post(nominee: Nominee) -> str:
         return f"{_find_title(listing, nominee.key)} {nominee.name}"
     if "kind" in values:
         post = f"{_find_title(listing, 'kind')} {values['kind']}"
+    elif listing.answers.get(NO_POST):
+        post = gettext("Your answer about the post")
     else:
         post = gettext("No post is named, so this is read as a list of secretaries")
     if key := next((key for key in ("organization", "above") if key in values), ""):

@@ -16,6 +16,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
 from taizhang.domain.imports.organizations.divisions import find_division_tables
+from taizhang.domain.imports.organizations.listed import OrganizationList
 from taizhang.domain.imports.organizations.words import parse_post
 from taizhang.domain.imports.rosters.roster import ENTRY_COLUMNS, MEMBER_COLUMNS, NAME_COLUMN, PLACE_COLUMNS
 from taizhang.domain.orgs.details import list_headings
@@ -43,6 +44,8 @@ MEMBERSHIP_COLUMNS = (
     "group",
 )
 SECRETARY = re.compile(r"书记|支书")
+# Matches a post besides the secretary's, or a body that has several, such as 班子 (leadership).
+OTHER_POSTS = re.compile(r"副书记|第一书记|委员(?!会)|支委|两委|班子|成员|干部")
 OF_MEETINGS = re.compile(r"会议|活动|主持|召开|议题|主题|参会|实到|三会一课|组织生活")
 LIST_OF_MEETINGS = "imports.meetings"  # The code of the refusal of a file that lists meetings.
 NAME = ("name",)
@@ -111,21 +114,43 @@ def _keep_best_guesses(sheets: Sequence[Sheet], meetings: Sequence[tuple[str, He
     return [pair for pairs in by_sheet.values() for pair in pairs]
 
 
-def ask_about_secretaries(table: Table, file: str, answers: Answers) -> Question | None:
+def ask_about_secretaries(listing: OrganizationList, answers: Answers) -> Question | None:
     """Ask whether a supposed list of posts is really a roster, if most of its rows name no post.
 
-    Those people would otherwise become secretaries. Return None if a title mentions secretaries, the table has start
-    dates, or the user has answered.
+    Return None if a title mentions secretaries, the table has start dates, or the user has answered.
     """
+    table = listing.table
     unnamed = sum("kind" not in entry.cells for entry in table.entries)
-    is_titled = SECRETARY.search(" ".join((file, table.sheet.name, *table.above, *table.head.titles)))
-    references = filter(None, (SUBJECT_KEY.fullmatch(key) for key, answer in answers.items() if answer))
-    is_answered = any(match[1] in (None, table.sheet.name) and int(match[2]) in table.roles for match in references)
-    if 2 * unnamed <= len(table.entries) or is_titled or is_answered or _has(table, "starts_on"):
+    is_titled = SECRETARY.search(" ".join((*listing.all_titles, *table.head.titles)))
+    if 2 * unnamed <= len(table.entries) or is_titled or has_subject_answer(table, answers) or _has(table, "starts_on"):
         return None
     text = gettext("The table names no post for %(count)s people. What does it list?") % {"count": unnamed}
-    options = (("member", list_subjects()["member"]), ("post", gettext("Secretaries: appoint these people")))
+    are_secretaries = lists_secretaries(listing, is_chosen=True)
+    posts = gettext("Secretaries: appoint these people") if are_secretaries else list_subjects()["post"]
+    options = (("member", list_subjects()["member"]), ("post", posts))
     return Question(f"subject:{table.table_key.partition(':')[2]}", text, unnamed, options)
+
+
+def has_subject_answer(table: Table, answers: Answers) -> bool:
+    """Check whether the user has said what `table` lists."""
+    references = filter(None, (SUBJECT_KEY.fullmatch(key) for key, answer in answers.items() if answer))
+    return any(match[1] in (None, table.sheet.name) and int(match[2]) in table.roles for match in references)
+
+
+def lists_secretaries(listing: OrganizationList, *, is_chosen: bool) -> bool:
+    """Check whether a list of posts has only secretaries, so that a row need not name its post.
+
+    It has if its headings or titles name that post and no other. If the user has chosen to read it as a list of posts
+    (`is_chosen`), it is enough that nothing in it names a post.
+    """
+    head = listing.table.head
+    titles = " ".join((*listing.all_titles, *listing.table.sections.values()))
+    posts = " ".join({row.values["kind"] for row in listing.rows if "kind" in row.values})
+    if SECRETARY.search(head.title("name")):
+        return True
+    if OTHER_POSTS.search(f"{titles} {posts}"):
+        return False
+    return bool(SECRETARY.search(" ".join((titles, *head.titles)))) or (is_chosen and not posts)
 
 
 def _apply_subject_answer(
@@ -200,7 +225,7 @@ def _guess_subjects(sheets: Sequence[Sheet]) -> Iterator[Recognised]:
         if _is_roster(table, posts):
             yield "member", table
     for table in find_subject_tables(other_sheets, "organization"):
-        if _has(table, *ORGANIZATION_COLUMNS):
+        if _has(table, *ORGANIZATION_COLUMNS) and not _lists_holders(table, posts):
             yield "organization", table
     for table in posts:
         if _has(table, *POST_COLUMNS):
@@ -254,6 +279,19 @@ def _is_roster(table: Table, post_tables: Sequence[Table]) -> bool:
         if _are_same(table, post_table):
             return not _mostly_names_posts(post_table)
     return True
+
+
+def _lists_holders(table: Table, post_tables: Sequence[Table]) -> bool:
+    """Return whether a supposed list of organisations has a column of people's names that only a list of posts reads.
+
+    `post_tables` are the same sheets read as lists of posts. Without posts in it, the table must have no column that
+    describes the organisations, apart from their parents.
+    """
+    for post_table in post_tables:
+        if _are_same(table, post_table) and not any(map(table.meaning, post_table.head.columns.get("name", ()))):
+            is_described = _has(table, *ORGANIZATION_COLUMNS - {"parent"})
+            return _has(post_table, "organization") and (_has(post_table, "kind") or not is_described)
+    return False
 
 
 def _mostly_names_posts(table: Table) -> bool:

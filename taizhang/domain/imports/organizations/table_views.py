@@ -10,6 +10,7 @@ from taizhang.domain.imports.organizations.listed import OrganizationList
 from taizhang.domain.imports.organizations.plan import DistrictPlan
 from taizhang.domain.imports.organizations.subjects import list_subjects
 from taizhang.domain.imports.organizations.words import find_remarks
+from taizhang.domain.imports.rosters.post_conflicts import POSTS
 from taizhang.domain.imports.rosters.table_marks import TableMarks, join_labels
 from taizhang.domain.imports.rosters.table_views import build_roster_views
 from taizhang.domain.imports.table_views import (
@@ -79,6 +80,7 @@ def _show_lists(plan: DistrictPlan) -> Iterator[TableView]:
     _mark_posts(plan, marks)
     for listing in lists:
         asked = {row.number: file_key(listing.prefix, row.waits_for) for row in listing.rows if row.waits_for}
+        asked |= {nominee.row.number: POSTS for nominee in plan.posts.waiting if nominee.list is listing}
         unstored = {row.number: row.unstored for row in listing.rows if row.unstored}
         view = marks[id(listing.table)].view(list_meanings(listing.about), listing.label)
         yield replace(view, asked=asked, unstored=unstored, remarked=find_remarks(listing))

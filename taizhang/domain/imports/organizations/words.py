@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable
 
 from django.utils.translation import gettext
 
-from taizhang.core.import_questions import LEAVE_EMPTY
-from taizhang.domain.imports.cells import ask_word, shorten_cell, word_key
+from taizhang.core.import_questions import LEAVE_EMPTY, Question
+from taizhang.domain.imports.cells import ask_word, name_some, shorten_cell, word_key
 from taizhang.domain.imports.checks.questions import AS_WRITTEN, ask_about_telling_rows, find_telling_rows
 from taizhang.domain.imports.finder.names import parse_category
 from taizhang.domain.imports.finder.places import unread_columns
@@ -19,6 +19,7 @@ from taizhang.kernel.tables.cells import readable_text
 from taizhang.kernel.tables.corrections import make_key
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
 
+NO_POST = "no-post"  # The key of the question about the rows of a list of posts that name none.
 MOST_QUESTIONS = 20  # The most unknown words of one column that are asked about at a time.
 # Matches the words in brackets, after a date if there is one.
 WORDS_IN_BRACKETS = re.compile(r"\([\d年月日./-]*([^()\d]*)")
@@ -27,22 +28,32 @@ WORDS_IN_BRACKETS = re.compile(r"\([\d年月日./-]*([^()\d]*)")
 Parse = Callable[[str], str | None]
 
 
-def interpret_words(listing: OrganizationList) -> None:
+def interpret_words(listing: OrganizationList, *, lists_secretaries: bool) -> None:
     """Convert the words in an imported list to codes of posts, categories or work unit situations.
 
-    The user is asked about unknown words.
+    The user is asked about unknown words, and about rows without a post unless the table `lists_secretaries`.
     """
     _ask_about_remarks(listing)
     if listing.about == "post":
-        _settle_posts(listing)
+        _settle_posts(listing, PostKind.SECRETARY if lists_secretaries else listing.answers.get(NO_POST, ""))
     else:
         _settle_categories(listing)
 
 
 def find_remarks(listing: OrganizationList) -> dict[int, str]:
-    """Return, by row number, the word in an unimported column that says an organisation or post has ended."""
+    """Return, by row number, the word in an unimported column that says an organisation or post has ended.
+
+    In a list of posts, a word such as 候选 (candidate) counts too, also in a title or a section line.
+    """
+    words = row_words(f"{listing.about}_remarks")
+    titled = {}
+    if listing.about == "post":
+        titles = " ".join(listing.all_titles)
+        for row in listing.rows:
+            if word := min((word for word in words if word in titles or word in row.section), default=""):
+                titled[row.number] = word
     columns = [column for column, _title in unread_columns(listing.table)]
-    return find_telling_rows(listing.table, columns, row_words(f"{listing.about}_remarks"))
+    return titled | find_telling_rows(listing.table, columns, words)
 
 
 def _ask_about_remarks(listing: OrganizationList) -> None:
@@ -86,13 +97,20 @@ def parse_post(text: str) -> str | None:
     return find_post(word)
 
 
-def _settle_posts(listing: OrganizationList) -> None:
-    """Set the post of each row of a list of posts. A row that names no post is taken to list a secretary."""
+def _settle_posts(listing: OrganizationList, default: str) -> None:
+    """Set the post of each row of a list of posts. Rows that name none get `default`, or else are asked about."""
     posts = {kind.value: str(kind.label) for kind in PostKind}
     posts[LEAVE_EMPTY] = gettext("No post that this system records")
     values = _interpret(listing, listing.rows, "kind", parse_post, posts)
+    unnamed = [row for row in listing.rows if "kind" not in row.values]
+    if default in posts:
+        values |= dict.fromkeys(unnamed, default)
+    elif unnamed:
+        text = gettext("The list names no post for these people. Which post do they hold?")
+        names = name_some([row.values.get("name", "") for row in unnamed])
+        listing.ask(Question(NO_POST, text, len(unnamed), tuple(posts.items()), example=names), unnamed)
     for row in listing.rows:
-        value = values.get(row, LEAVE_EMPTY) if "kind" in row.values else PostKind.SECRETARY
+        value = values.get(row, LEAVE_EMPTY)
         row.post = None if value == LEAVE_EMPTY else PostKind(value)
 
 

@@ -58,12 +58,11 @@ class UnresolvedBranch:
 class BranchResolver:
     """A resolver that finds each roster row's branch from its cells, the sheet's titles, or the user's answers."""
 
-    def __init__(self, roster: Roster, branches: Branches, *, reads_titles: bool = True) -> None:
+    def __init__(self, roster: Roster, branches: Branches) -> None:
         self.roster = roster
         self.branches = branches
         self.open: dict[str, UnresolvedBranch] = {}  # The unresolved branches, keyed by the key of their question.
         self._finder = branches.finder
-        self._reads_titles = reads_titles
         # The rows whose branch was found by a former or short name, keyed by the key of the question.
         self._inexact: defaultdict[str, list[RosterRow]] = defaultdict(list)
         # The next three are caches. `_by_title` is the ordered set of the branches that were taken from titles.
@@ -171,8 +170,6 @@ class BranchResolver:
 
     def _find_in_titles(self, row: RosterRow) -> Found:
         """Return the branches named in the section heading above `row`, or else in its table's titles."""
-        if not self._reads_titles:
-            return []
         around = (row.section, *row.titles)
         if around not in self._titled:
             self._titled[around] = self._find_branches((row.section,), around) or self._find_branches(
@@ -225,7 +222,7 @@ class BranchResolver:
 
         These are the branches that the titles above the row suggest, or else all branches if there are few.
         """
-        titles = filter(None, (row.section, *row.titles)) if self._reads_titles else ()
+        titles = filter(None, (row.section, *row.titles))
         suggested = [
             organization
             for title in titles

@@ -54,7 +54,7 @@ from taizhang.domain.imports.rosters.probation import StandingQuestion
 from taizhang.domain.imports.rosters.remarks import settle_remarks
 from taizhang.domain.imports.rosters.roster import Roster
 from taizhang.domain.imports.rosters.row_checks import RosterRow, agrees_with_stored_day, check_day_order, fit_month
-from taizhang.domain.imports.rosters.titled_branches import ask_about_titles, trusts_titles
+from taizhang.domain.imports.rosters.titled_branches import ask_about_branch_columns
 from taizhang.domain.orgs.actions.groups import GroupEntry, create_groups
 from taizhang.domain.orgs.applicants import build_elsewhere_refusal
 from taizhang.domain.orgs.details import MONTH_FLAGS, PLAIN_DETAILS
@@ -191,11 +191,11 @@ def plan_roster(roster: Roster, where: ImportScope, today: date, *, lock: bool =
     Faults and questions are added to `roster`.
     """
     branches = Branches(Directory(today, where), today)
-    settler = BranchResolver(roster, branches, reads_titles=trusts_titles(roster.answers))
+    settler = BranchResolver(roster, branches)
     settler.use(roster.answers)
     planned = plan_settled_roster(settler, today, lock=lock)
     note_missing_members([planned], today)
-    roster.questions += ask_about_titles(planned.entering, roster.answers)
+    roster.questions += ask_about_branch_columns(roster.tables, roster.rows)
     return planned
 
 

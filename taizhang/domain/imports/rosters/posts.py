@@ -1,4 +1,4 @@
-"""Appoint members to the branch posts that an imported roster names, without ending or replacing any post."""
+"""Appoint members to the branch posts that an imported roster names, asking before a secretary is replaced."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -10,16 +10,23 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.checks.questions import JointQuestion
 from taizhang.domain.imports.kinds import ImportSummary, Step
 from taizhang.domain.imports.rosters.changes import write_people
 from taizhang.domain.imports.rosters.members import MemberChange, RosterPlan
+from taizhang.domain.imports.rosters.post_conflicts import (
+    REPLACE,
+    build_post_question,
+    decide_post,
+    find_sitting_secretary,
+)
 from taizhang.domain.imports.rosters.row_checks import RosterRow
-from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry, write_posts
+from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry, release_holder, write_posts
 from taizhang.domain.orgs.committees import find_first_days
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Person, Post
-from taizhang.domain.orgs.signals import posts_listed
+from taizhang.domain.orgs.signals import posts_listed, tenures_ended
 from taizhang.kernel.errors import Refused
 
 Named = tuple[RosterRow, PostEntry]
@@ -28,21 +35,27 @@ Named = tuple[RosterRow, PostEntry]
 def write_roster(plan: RosterPlan, by: Actor, step: Step) -> ImportSummary:
     """Write the members of a roster, and then their posts."""
     summary = write_people(plan, by, step)
-    posts, accounts = write_roster_posts(plan, by)
+    question = build_post_question(plan.roster.answers)
+    posts, accounts = write_roster_posts(plan, question, by)
+    plan.roster.questions += question.ask()
     return replace(summary, details={**summary.details, "posts": posts, "accounts": accounts}) if posts else summary
 
 
-def write_roster_posts(plan: RosterPlan, by: Actor) -> tuple[int, int]:
+def write_roster_posts(plan: RosterPlan, question: JointQuestion, by: Actor) -> tuple[int, int]:
     """Appoint the members of a written roster to their posts, and open accounts for new secretaries.
 
-    Return the number of posts and the number of accounts.
+    `question` decides whether a sitting secretary is replaced. Return the number of posts and the number of accounts.
     """
     named = list(_list_entries(plan, by.on))
-    appointed = list(_check_entries(plan, named, by)) if named else []
+    appointed, outgoing = _check_entries(plan, named, question, by) if named else ([], [])
     if not appointed:
         return 0, 0
     posts = [post for _row, post in appointed]
+    for post in outgoing:
+        release_holder(post, by.on, by)
     write_posts(posts, by, precisions={})
+    if outgoing:
+        tenures_ended.send(sender=Post, people=[post.person_id for post in outgoing], by=by)
     _note_changes(plan, appointed)
     secretaries = [post for post in posts if post.kind == PostKind.SECRETARY]
     answers = posts_listed.send(sender=RosterPlan, posts=secretaries, by=by) if secretaries else []
@@ -75,26 +88,39 @@ def _load_people_and_branches(rows: Sequence[RosterRow]) -> tuple[dict[UUID, Per
     return people, branches
 
 
-def _check_entries(plan: RosterPlan, named: Sequence[Named], by: Actor) -> Iterator[tuple[RosterRow, Post]]:
-    """Yield each valid new post in `named` with its row.
+def _check_entries(
+    plan: RosterPlan, named: Sequence[Named], question: JointQuestion, by: Actor
+) -> tuple[list[tuple[RosterRow, Post]], list[Post]]:
+    """Return each valid new post in `named` with its row, and the posts of the secretaries whom these replace.
 
-    An invalid one is skipped, with a note that gives the reason.
+    An invalid post is skipped, with a note that gives the reason.
     """
+    appointed = []
+    outgoing = []
     checker = AppointmentChecker([entry for _row, entry in named], by)
     secretaries = Counter(entry.organization.pk for _row, entry in named if entry.kind is PostKind.SECRETARY)
     for row, entry in named:
-        terms = [post for post in checker.held.get(entry.organization.pk, ()) if _is_term_of(post, entry)]
-        if any((post.ends_on or date.max) >= by.on for post in terms):
+        held = checker.held.get(entry.organization.pk, [])
+        if any(_is_term_of(post, entry) and (post.ends_on or date.max) >= by.on for post in held):
             continue
-        if terms:
+        sitting = find_sitting_secretary(held, entry)
+        if any(_is_term_of(post, entry) for post in held):
             _leave_out(plan, row, gettext("The register says that this post has ended."))
         elif entry.kind is PostKind.SECRETARY and secretaries[entry.organization.pk] > 1:
             _leave_out(plan, row, gettext("The roster names several secretaries of this branch."))
+        elif sitting and decide_post(question, entry, sitting, row.branch.name if row.branch else "") != REPLACE:
+            row.unused += ("post",)
         else:
+            # The checker would refuse the successor as a second secretary.
+            if sitting:
+                held.remove(sitting)
             try:
-                yield row, checker.post(entry)
+                appointed.append((row, checker.post(replace(entry, starts_on=by.on) if sitting else entry)))
             except Refused as refusal:
                 _leave_out(plan, row, refusal.sentence(gettext))
+            else:
+                outgoing += [sitting] if sitting else []
+    return appointed, outgoing
 
 
 def _is_term_of(post: Post, entry: PostEntry) -> bool:
