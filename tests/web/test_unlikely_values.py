@@ -130,11 +130,10 @@ def test_a_roster_asks_once_for_all_rows_and_not_again_for_what_is_stored(town):
     assert len(offering.offer(build_roster(date(1915, 7, 1))).run.refused) == 3
 
 
-def test_a_program_imports_such_a_roster_with_a_warning(town):
+def test_a_program_is_asked_about_such_a_roster_too(town):
     by = replace(orgs.SEED, channel=Channel.API)
     run = offering.offer(build_roster(date(1985, 7, 1)), by=by).run
-    run = import_runs.apply_in_transaction(run=run, **ON_PAGE | {"by": by})
-    assert (run.state, run.added, [question["key"] for question in run.questions]) == ("applied", 4, [YOUNG])
+    assert [question["key"] for question in run.open_questions] == [YOUNG]
 
 
 def test_the_other_days_of_a_member_and_the_term_of_a_branch_are_doubted(town):

@@ -28,9 +28,10 @@ SUBJECT = "subject:"  # The prefix of the key of the answer about what a table l
 QUESTION_NAMES = {
     *("below", "file", "leave-out", "new", "office", "order", "sheet", "sheets", "skip-file", "subject", "word"),
     *("absence-day", "branch", "day", "locked", "namesakes", "october", "person", "remark", "remarks", "standing"),
-    *("because", "confirmation", "document", "ends_on", "list", "organization", "register", "title", "titles"),
+    *("because", "confirmation", "document", "ends_on", "list", "organization", "register", "title"),
     *("blank", "column", "first_year", "keeper", "months", "outside", "period", "share", "total", "unit", "words"),
     *("corrected", "deadline", "private"),
+    *("hidden", "no-post", "posts"),
     *("again", "earlier", "edited", "elsewhere", "emptied", "gone", "names", "year"),
     *("changed-days", "differences", "ended", "moved", "no-stage", "planned", "titled", "unconfirmed", "unlisted"),
     *("branch-of", "changed", "duties", "early", "entry-days", "kind", "kinds", "plan", "roll", "source"),

@@ -332,11 +332,7 @@ def describe_left_out(count: int) -> tuple[str, ...]:
 def describe_hidden_rows(table: Table) -> Iterator[str]:
     """Yield a sentence that lists the hidden rows of `table`, which are not read, if it has any."""
     if table.hidden:
-        text = gettext(
-            "Hidden in the file and not read: row %(rows)s. To import these rows, clear the filter, show all "
-            "rows and save."
-        )
-        yield text % {"rows": format_row_numbers(table.hidden)}
+        yield gettext("Hidden in the file and not read: row %(rows)s.") % {"rows": format_row_numbers(table.hidden)}
 
 
 def format_row_numbers(numbers: Iterable[int]) -> str:

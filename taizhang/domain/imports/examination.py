@@ -17,7 +17,7 @@ from typing import Any
 from django.db import IntegrityError, transaction
 
 from taizhang.core.actions import attempt
-from taizhang.core.actor import Actor, Channel
+from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt, collect_doubts
 from taizhang.core.import_questions import Fault, Question
 from taizhang.core.time_limits import limit_analysis
@@ -25,6 +25,7 @@ from taizhang.domain.imports.answer_memory import AnswerMemory, hash_unrecognise
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.checks import dropped_columns
 from taizhang.domain.imports.checks.doubts import ask_about_doubts, mark_doubtful_rows
+from taizhang.domain.imports.checks.hidden_rows import ask_about_hidden_rows
 from taizhang.domain.imports.checks.rules import Findings, check_views, is_skipped_by_user
 from taizhang.domain.imports.files import sheet_cache
 from taizhang.domain.imports.files.own_lists import find_own_lists, read_origins
@@ -148,20 +149,19 @@ class Examiner:
     def _check(self, written: WriteOutcome, doubts: Sequence[Doubt]) -> Examination:
         """Run the common checks on a written file, and collect all its questions and faults."""
         views = list(self._add_skipped(written.views, written.reading))
-        questions = list(getattr(written.reading, "questions", ()))
+        questions = [*ask_about_hidden_rows(views, self.run.answers), *getattr(written.reading, "questions", ())]
         # Doubts wait until all other questions are settled, because other answers could change them.
         if doubts and all(question.usual for question in questions):
-            questions += ask_about_doubts(doubts, self.run.answers, self.by)
+            questions += ask_about_doubts(doubts, self.run.answers)
             views = list(mark_doubtful_rows(views, doubts))
         wanted = {view.file for view in views if view.file and not is_skipped_by_user(view)}
         own_lists = self._find_own_lists().items() if wanted else ()
         refused = [Fault(0, "", refusal, sheet=file) for file, refusal in own_lists if file in wanted]
         set_aside = getattr(written.reading, "unreadable", ())
         faults = [*written.reading.faults, *refused]
-        is_for_program = self.by.channel is not Channel.WEB
         values = self._list_dropped_values(views, questions)
-        questions += dropped_columns.ask_about_values(values, self.run.answers, is_for_program=is_for_program)
-        findings = check_views(views, questions, faults, set_aside, is_for_program=is_for_program)
+        questions += dropped_columns.ask_about_values(values, self.run.answers)
+        findings = check_views(views, questions, faults, set_aside)
         return Examination(written, findings, values)
 
     def _list_dropped_values(

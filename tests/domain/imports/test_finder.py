@@ -277,7 +277,7 @@ def test_a_field_of_a_register_reads_the_same_names(cast):
 
 def test_an_employer_does_not_contradict_the_branch_of_an_applicant(cast):
     rows = [["姓名", "所在支部", "工作单位", "申请入党时间"], ["钱甲", "竹溪村党支部", "区教育局", "2018.5.7"]]
-    assert take(cast, IMPORTERS["applicants"], workbook(*rows), {"leave-out": "keep"}) == ["FP3"]
+    assert take(cast, IMPORTERS["applicants"], workbook(*rows)) == ["FP3"]
 
 
 def test_a_list_of_organisations_does_not_found_a_renamed_branch_again(cast):

@@ -56,10 +56,14 @@ def test_members_are_read_however_the_office_keeps_them():
         assert numbers(preview.run) == (MEMBERS[name], 0, 0, 0), name
         # Some people of these files joined as children. Nothing is asked about the layout.
         keys = {question["key"] for question in preview.run.questions}
-        assert keys <= {"doubt:people.young", "leave-out", "titles"}, name
+        assert keys - {"doubt:people.young"} == ({"hidden"} if name == "filtered-rows.xlsx" else set()), name
         for row in preview.reading.rows:
             assert row.standing == "formal", name
             assert not row.values.keys() & {"floating", "floating_to", "floating_since"}, name
+
+    for answer, count in (("import", 3), ("skip", 2)):
+        run = answered(previews["filtered-rows.xlsx"].run, hidden=answer).run
+        assert (run.added, run.questions) == (count, [])
 
     for name in ("roster-other-heads.xlsx", "roster-two-rows-of-heads.xlsx"):
         said = previews[name].reading.rows[0].values

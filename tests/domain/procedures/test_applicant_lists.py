@@ -130,6 +130,8 @@ def test_what_is_unusual_about_a_past_case_is_doubted_and_stored_as_it_was(cast)
         ("doubt:registers.past-check", 1),
     ]
     assert "2018年3月6日" in run.questions[0]["text"]
+    confirmed = {question["key"]: question["options"][0][0] for question in run.open_questions}
+    import_runs.answer(run=run, answers=confirmed, where=WholeTree(), by=SEED)
     import_runs.apply_in_transaction(run=run, where=WholeTree(), by=SEED)
     assert list_days("韩雪松") == {"applied": date(2016, 9, 1), "chosen": date(2016, 3, 6)}
     assert describe_member("许望舒") == ("formal", date(2016, 1, 8), date(2017, 1, 7))

@@ -303,7 +303,7 @@ def test_a_unit_that_a_column_does_not_state_is_asked_before_anything_is_publish
 def test_a_draft_says_what_it_leaves_out_and_takes_floors_for_no_money(cast):
     rows = [["2018年楼院经费表"], ["单位：万元"], ["楼院", "楼层", "一月", "二月"]]
     rows += [["甲院", 6, 1, 2], ["乙院", 7, 1, 2], ["丙院", 5, 1, 2], ["合计", "", 3, 4]]
-    run = preview_draft(workbook(*rows, hidden=6))
+    run = preview_draft(workbook(*rows, hidden=6), {"hidden": "skip"})
     summary = summarize_tables(storage.remembered(run)["tables"])
     assert [total["title"] for total in summary["sums"] if not total["agrees"]] == ["一月"]
     assert any("6" in note["message"] for note in summary["left_out"])

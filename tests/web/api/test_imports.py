@@ -116,16 +116,16 @@ def test_the_whole_result_is_read_in_parts_by_its_uploader(program, monkeypatch)
     assert clerk.get(address).json()["items"] == []
 
 
-def test_a_program_is_warned_of_rows_below_a_total_and_of_odd_cells(program, cast):
+def test_a_program_is_asked_about_rows_below_a_total_and_warned_of_odd_cells(program, cast):
     officer = program("district_officer")
     rows = "事项,金额（元）\n报刊,500\n展板,约300\n书籍,100\n合计,600\n区级,450\n自筹,150\n"
     made = send(officer, rows.encode(), "register").json()
     given = {"new": "yes", "register": "funds", "document": "办法", "organization": cast.district.code}
     made = officer.post(f"imports/{made['id']}/answers", {"id": new(), "answers": given}).json()
-    assert [(question["key"], question["usual"]) for question in made["questions"]] == [("row:6-7", "data")]
+    assert [(question["key"], question["usual"]) for question in made["questions"]] == [("row:6-7", "")]
     assert [(total["agrees"], total["whole"]) for total in made["sums"]] == [(True, False)]
-    assert "“row:6-7=left-out”" in made["notes"][-2]
     assert made["notes"][-1].startswith("Column “金额（元）”, row 3:")
+    officer.post(f"imports/{made['id']}/answers", {"id": new(), "answers": {"row:6-7": "data"}})
     assert officer.post(f"imports/{made['id']}/application", {"id": new()}).json()["added"] == 5
 
 

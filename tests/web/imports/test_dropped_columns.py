@@ -1,4 +1,4 @@
-"""The few values of columns that are not imported are one question, whatever the kind of import."""
+"""The states in columns that are not imported are one question, whatever the kind of import."""
 
 import io
 from datetime import date
@@ -70,15 +70,16 @@ def test_the_page_asks_once_and_remembers_the_answer_until_a_new_value_appears(t
     assert (question["key"], question["proposed"]) == ("leave-out", unfinished)
 
 
-def test_a_program_keeps_all_rows_unless_it_answers(town):
+def test_a_program_must_answer_too(town):
     def send(**answers: str) -> ImportRun:
         run = offer(meetings(["未完成"]), "meetings").run
         return import_runs.answer(run=run, answers=answers, where=WholeTree(), by=SEED).run
 
     run = offer(meetings(["未完成"]), "meetings").run
-    assert (run.added, run.open_questions) == (1, [])
     (code,) = list_codes(run).values()
-    import_runs.apply_in_transaction(run=run, where=WholeTree(), by=SEED)
+    with refused("imports.questions"):
+        import_runs.apply_in_transaction(run=run, where=WholeTree(), by=SEED)
+    import_runs.apply_in_transaction(run=send(**{"leave-out": "keep"}), where=WholeTree(), by=SEED)
     assert "未完成" not in str(ImportRun.objects.get(state="applied").questions)
     left_out = send(**{"leave-out": code})
     assert (left_out.added, left_out.unchanged, left_out.refused, left_out.open_questions) == (0, 0, [], [])
@@ -92,5 +93,5 @@ def test_protected_columns_and_remarks_with_their_own_question_are_not_shown(tow
     names = "甲乙丙丁"
     rows = ([f"赵{name}", id_number(70 + place), "1998.07", BRANCH, *cells[place]] for place, name in enumerate(names))
     run = offer(sheet([heads, *rows])).run
-    assert [question["key"] for question in run.open_questions] == ["remarks"]
+    assert [question["key"] for question in run.open_questions] == ["remarks", "leave-out"]
     assert list(list_codes(run)) == ["是否删除：是（1行）", "是否删除：否（3行）"]

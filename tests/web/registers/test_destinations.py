@@ -43,7 +43,6 @@ def test_a_column_that_the_register_lacks_is_added_with_its_unit_but_not_persona
         assert said in read(officer.post(address, {"title": title}, follow=True, headers={"Referer": page}))
     with django_assert_max_num_queries(15):
         assert read(officer.get(page)).count("添加该列") == 1
-    officer.post(f"{page}answers/", {"key": "leave-out", "answer": "keep"})
     confirm()
     assert Register.objects.first().version == 2
     assert Entry.objects.get(name="1号井").values["zong_tou_zi"] == "15000"

@@ -1,4 +1,4 @@
-"""Ask the user to confirm implausible values in a file, once for each kind of `Doubt`. API clients are only warned."""
+"""Ask the user to confirm implausible values in a file, once for each kind of `Doubt`."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from django.utils.translation import gettext
 
-from taizhang.core.actor import Actor, Channel
 from taizhang.core.doubts import Doubt, build_token
 from taizhang.core.import_questions import Answers, Question
 from taizhang.core.language import join_sentences
@@ -17,7 +16,7 @@ DOUBT = "doubt:"  # The prefix of the question's key, which the code of the doub
 MOST_NAMED = 100  # The most people that one question names.
 
 
-def ask_about_doubts(doubts: Iterable[Doubt], answers: Answers, by: Actor) -> Iterator[Question]:
+def ask_about_doubts(doubts: Iterable[Doubt], answers: Answers) -> Iterator[Question]:
     """Yield a question for each kind of implausible value (`Doubt`) that the user has not yet confirmed.
 
     The question's only option is a token derived from the doubted values, so an answer cannot confirm any other values.
@@ -29,9 +28,8 @@ def ask_about_doubts(doubts: Iterable[Doubt], answers: Answers, by: Actor) -> It
         token = build_token(*group)
         if answers.get(key) != token:
             options = ((token, gettext("Yes, store it as it is written")),)
-            usual = "" if by.channel is Channel.WEB else token
             rows = len({(id(doubt.row[0]), doubt.row[1]) if doubt.row else id(doubt) for doubt in group})
-            yield Question(key, _describe(group), rows, options, usual=usual)
+            yield Question(key, _describe(group), rows, options)
 
 
 def mark_doubtful_rows(views: Iterable[TableView], doubts: Sequence[Doubt]) -> Iterator[TableView]:

@@ -1,11 +1,10 @@
 """Ask whether to skip rows because of a value in a column that is not imported.
 
-A column such as 完成情况 (progress) or 是否删除 (deleted?) can say that a row does not count. No list of words can
-cover them all, so the user is shown the column's few values and decides once. "Dropped" describes the column, not the
-rows.
+A column such as 完成情况 (progress) or 是否删除 (deleted?) can say that a row does not count. If a column holds such
+states (`states.py`), the user is shown its few values and decides once. "Dropped" describes the column, not the rows.
 
-1. `list_dropped_values` groups the rows of each such column by value, and keeps the columns that look like a status.
-2. `ask_about_values` offers all values in one question, such as "是否删除: 是 (3 rows)" for "deleted: yes".
+1. `list_dropped_values` groups the rows of each unimported column by value.
+2. `ask_about_values` offers the states in one question, such as "是否删除: 是 (3 rows)" for "deleted: yes".
 3. `add_row_corrections` turns the answer into ordinary row corrections (`kernel/tables/corrections.py`), so an importer
    sees only that these rows are left out.
 4. `list_decisions` gives what to remember, and `recall_answer` derives the answer for a later file from it.
@@ -27,6 +26,7 @@ from django.utils.translation import gettext, ngettext
 from taizhang.core.import_questions import REMEMBERED, Answers, Question, file_key
 from taizhang.domain.imports.cells import SHOWN_CHARACTERS, is_township_column
 from taizhang.domain.imports.checks.rules import list_spans, name_rows
+from taizhang.domain.imports.checks.states import holds_states, is_adverse
 from taizhang.domain.imports.masks import find_protection, mask_text
 from taizhang.domain.imports.table_views import Protection, TableView
 from taizhang.kernel.tables.cells import readable_text
@@ -44,6 +44,7 @@ CODE = re.compile(f"[0-9a-f]{{{CODE_LENGTH}}}")
 MOST_VALUES = 8  # A column with more distinct values holds details rather than states, unless it is mostly empty.
 MOST_REMARKS = 20  # The most distinct texts that are shown of a mostly empty column.
 LONGEST_STATE = 30  # A full column of longer texts holds prose.
+LONGEST_MARK = 6  # Among many different texts, only one so short is taken for a state.
 DAY = re.compile(r"(?:19|20)\d\d(?:[年./-]\d\d?(?!\d).{0,14}|[01]\d[0-3]\d)")
 QUANTITY = re.compile(r"(?!-?[012]$)[\d\s.,:%+-]*\d%?")  # The smallest numbers may be the codes of states.
 # These stand for groups of cells. No text of a cell is equal to them, because cells are stripped.
@@ -61,6 +62,7 @@ class DroppedValue:
     heading: str
     text: str
     numbers: Sequence[int]
+    is_state: bool  # Whether its column holds states.
 
     @property
     def code(self) -> str:
@@ -84,10 +86,15 @@ def list_dropped_values(
             if heading in offered or any(f"“{heading}”" in question.text for question in questions):
                 continue
             groups = _drop_remarked(view, _select_few(_group_rows(view, column)))
+            texts = groups.keys() - {ANY_DAY}
+            # A mostly empty column has no group for its empty cells.
+            if sum(map(len, groups.values())) + len(view.remarked) < len(view.table.entries):
+                texts.add(EMPTY)
+            is_state = holds_states(heading, texts, has_days=ANY_DAY in groups)
             for text, numbers in sorted(groups.items(), key=lambda group: len(group[1])):
                 # A value that would have to be masked is not offered, because the question would show it.
                 if mask_text(text, unread) == text:
-                    values.append(DroppedValue(view, heading, text, numbers))
+                    values.append(DroppedValue(view, heading, text, numbers, is_state))
     return values
 
 
@@ -98,11 +105,12 @@ def read_choice(answers: Answers) -> set[str] | None:
     return codes if all(map(CODE.fullmatch, codes)) else None
 
 
-def ask_about_values(values: Sequence[DroppedValue], answers: Answers, *, is_for_program: bool) -> Iterator[Question]:
+def ask_about_values(values: Sequence[DroppedValue], answers: Answers) -> Iterator[Question]:
     """Yield the question whether rows with any of `values` should be left out, unless it has been answered.
 
-    For an API client the default is to keep all rows, except if an earlier file left out a value that this file has.
+    It offers the states, and the values whose rows were left out of an earlier file.
     """
+    values = [value for value in values if value.is_state or recall_choice([value.code], answers)]
     if not values or read_choice(answers) is not None:
         return
     by_code = defaultdict[str, list[DroppedValue]](list)
@@ -113,9 +121,8 @@ def ask_about_values(values: Sequence[DroppedValue], answers: Answers, *, is_for
         "Some columns are not imported, but may say that a row does not count. "
         "Should the rows with any of these values be left out?"
     )
-    usual = KEEP if is_for_program and not recall_choice(by_code, answers) else ""
     rows = {(id(value.view), number) for value in values for number in value.numbers}
-    yield Question(LEAVE_OUT, text, len(rows), tuple(options), usual=usual)
+    yield Question(LEAVE_OUT, text, len(rows), tuple(options))
 
 
 def recall_choice(codes: Iterable[str], answers: Answers) -> str:
@@ -205,10 +212,10 @@ def _read_value(cell: Any) -> str:
 
 
 def _select_few(groups: dict[str, list[int]]) -> dict[str, list[int]]:
-    """Return `groups` if the column looks like a status column that could exclude rows from the import.
+    """Return those of a column's `groups` that are few enough to be offered as reasons for leaving rows out.
 
-    `groups` maps each value to its row numbers. A mostly empty column gives only its remarks. A column of many values,
-    prose, dates or numbers gives {}.
+    `groups` maps each value to its row numbers. A mostly empty column gives only its remarks, and one of many values
+    only its adverse marks, such as 作废 (void). A column of prose, dates or numbers gives {}.
     """
     filled = {text: numbers for text, numbers in groups.items() if text != EMPTY}
     # In a column that has only numbers, 0, 1 and 2 are quantities like the rest, and not the codes of states.
@@ -218,14 +225,17 @@ def _select_few(groups: dict[str, list[int]]) -> dict[str, list[int]]:
     if 2 * len(groups.get(EMPTY, ())) >= sum(map(len, groups.values())):
         return _select_remarks(filled)
     is_prose = all(len(text) > LONGEST_STATE for text in filled)
-    if is_prose or len(filled) > MOST_VALUES or groups.keys() == {ANY_DAY}:
+    if is_prose or groups.keys() == {ANY_DAY}:
         return {}
+    if len(filled) > MOST_VALUES:
+        marks = (text for text in filled if len(text) <= LONGEST_MARK and is_adverse(text))
+        return _select_remarks({text: filled[text] for text in marks})
     return groups
 
 
 def _select_remarks(groups: dict[str, list[int]]) -> dict[str, list[int]]:
-    """Return the rows of the most frequent texts of a mostly empty column, and one group for all other texts."""
-    texts = sorted(groups, key=lambda text: (-len(groups[text]), len(text)))
+    """Return the rows of a column's adverse and most frequent remarks, and one group for all other texts."""
+    texts = sorted(groups, key=lambda text: (not is_adverse(text), -len(groups[text]), len(text)))
     selected = {text: groups[text] for text in texts[:MOST_REMARKS]}
     if others := [number for text in texts[MOST_REMARKS:] for number in groups[text]]:
         selected[OTHER_TEXTS] = others

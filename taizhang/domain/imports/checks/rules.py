@@ -7,9 +7,12 @@
 - A question about a column or some rows can be answered by leaving them out.
 - The preview and the result name the rows and cells that are not stored (`omissions.py`).
 - The summary counts the left-out rows, and the user is asked about those that look like data.
-- The user is asked about rows below the closing total of a list. An API client is only warned.
-- One question covers the few values of the unimported columns. An API client keeps all rows by default
-  (`dropped_columns.py`).
+- The user is asked about hidden rows (`hidden_rows.py`), and about rows below the closing total of a list.
+- An unread column is asked about before a default overrules it (`unread_columns.py`).
+- One question covers the states in the unimported columns (`dropped_columns.py`).
+
+A question is the same on a page, in the API and on the command line. It has a default answer only if that can neither
+store something untrue, nor drop a row, nor overwrite somebody's work.
 
 `check_views` is the entry point. It takes a `TableView` (`table_views.py`) for each table, which says how the importer
 reads it. A fault refuses a row or a file. A question blocks the import unless it has a default answer (`usual`). A
@@ -77,8 +80,6 @@ def check_views(
     questions: Iterable[Question],
     faults: Iterable[Fault],
     set_aside: Collection[str] = (),
-    *,
-    is_for_program: bool = False,
 ) -> Findings:
     """Run the common checks on all tables of an import, adding to the importer's own `questions` and `faults`.
 
@@ -88,14 +89,14 @@ def check_views(
     all_faults = list(faults)
     for view in views:
         asked |= {question.key: question for question in (*_ask_undecided(view, asked), *_ask_about_missed(view))}
-    after_totals = [question for view in views for question in _ask_after_total(view, is_for_program=is_for_program)]
+    after_totals = [question for view in views for question in _ask_after_total(view)]
     # The questions about rows below a total are listed first, but never replace another with the same key.
     asked = {question.key: question for question in after_totals if question.key not in asked} | asked
     all_faults += _refuse_lost_cells(views)
     read_views = [view for view in views if view.file not in set_aside]
     # This check comes last, because it asks only about the files that no other question or fault explains.
     asked |= {question.key: question for question in _ask_for_headings(read_views, asked.values(), all_faults)}
-    warnings = [*_warn_after_totals(after_totals), *describe_misfits(views)]
+    warnings = list(describe_misfits(views))
     findings = Findings(
         views, [_serialize_question(question, views) for question in asked.values()], all_faults, warnings=warnings
     )
@@ -173,13 +174,12 @@ def _ask_about_missed(view: TableView) -> Iterator[Question]:
     return _ask_about_rows(view, list_missed_rows(view.table), text)
 
 
-def _ask_after_total(view: TableView, *, is_for_program: bool) -> Iterator[Question]:
+def _ask_after_total(view: TableView) -> Iterator[Question]:
     """Yield a question for each range of data rows that follows a table's total, asking whether to import it."""
     text = gettext(
         "Row %(rows)s follows a total, and may be a breakdown of it or another list. Should it be imported as well?"
     )
-    for question in _ask_about_rows(view, list_rows_after_total(view.table), text):
-        yield replace(question, usual=Role.DATA.value) if is_for_program else question
+    return _ask_about_rows(view, list_rows_after_total(view.table), text)
 
 
 def _ask_about_rows(view: TableView, numbers: Iterable[int], text: str) -> Iterator[Question]:
@@ -189,12 +189,6 @@ def _ask_about_rows(view: TableView, numbers: Iterable[int], text: str) -> Itera
         rows = range(first, last + 1)
         key = file_key(view.file, name_rows(view.table.row_key(first), first, last))
         yield Question(key, text % {"rows": format_row_numbers(rows)}, len(rows), options, file=view.label or view.file)
-
-
-def _warn_after_totals(questions: Iterable[Question]) -> Iterator[str]:
-    """Yield warnings for API clients that rows below a total are imported by default, and how to leave them out."""
-    text = gettext("Rows below a total are imported as data. If they only break it down, answer “%(answer)s”.")
-    return (text % {"answer": f"{question.key}={Role.LEFT_OUT}"} for question in questions if question.usual)
 
 
 def _drop_misfits(view: TableView, entry: Entry) -> Entry:

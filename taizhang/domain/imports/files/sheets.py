@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 
 from taizhang.core.import_questions import Answers, answers_of
@@ -9,8 +10,10 @@ from taizhang.domain.imports.files import sheet_cache
 from taizhang.domain.imports.files.storage import unpack_files
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Sheet
-from taizhang.kernel.tables.corrections import correct_sheets
+from taizhang.kernel.tables.corrections import IMPORT, correct_sheets
 from taizhang.kernel.tables.files import read_sheets
+
+HIDDEN = "hidden"  # The key of the question whether the hidden rows of all files are imported.
 
 
 def load_sheets(path: Path, answers: Answers, file: str = "") -> list[Sheet]:
@@ -18,7 +21,10 @@ def load_sheets(path: Path, answers: Answers, file: str = "") -> list[Sheet]:
 
     `file` is the file's name if several were uploaded.
     """
-    return correct_sheets(sheet_cache.find(path) or read_sheets(path), answers_of(file, answers))
+    sheets = sheet_cache.find(path) or read_sheets(path)
+    if answers.get(HIDDEN) == IMPORT:
+        sheets = [replace(sheet, hidden_rows=frozenset()) for sheet in sheets]
+    return correct_sheets(sheets, answers_of(file, answers))
 
 
 @contextmanager

@@ -108,7 +108,7 @@ def offer(file: io.BytesIO, office: Organization | None = None, register: str = 
 def take_in(file: io.BytesIO, office: Organization | None = None, register: str = "wells", **answers: str) -> ImportRun:
     """Take a workbook in that raises neither a question nor an objection."""
     run = offer(file, office, register, **answers)
-    assert run.refused == [] and keys(run) in ([], ["leave-out"])
+    assert run.refused == [] and keys(run) == []
     return apply_in_transaction(run=run, where=WholeTree(), by=SEED)
 
 

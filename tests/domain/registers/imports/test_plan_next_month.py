@@ -34,7 +34,7 @@ def cast(db):
 
 
 def test_rows_that_a_filter_hides_are_not_gone_and_one_open_matter_stands_once_in_a_file(cast):
-    run = offer(workbook(HEADS, *MAY, ["东井", "K9", 1, "在建"], hidden=5), cast.street)
+    run = offer(workbook(HEADS, *MAY, ["东井", "K9", 1, "在建"], hidden=5), cast.street, hidden="skip")
 
     assert (run.unchanged, run.questions) == (3, [])
     assert [(each["row"], each["column"]) for each in run.refused] == [(6, "机井名称")]
