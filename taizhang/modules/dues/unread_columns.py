@@ -7,7 +7,13 @@ from functools import partial
 from typing import Any
 
 from taizhang.core.import_questions import Question
-from taizhang.domain.imports.checks.unread_columns import Cells, ask_about_unread_columns, names_other_day
+from taizhang.domain.imports.checks.states import OF_NUMBERS
+from taizhang.domain.imports.checks.unread_columns import (
+    Cells,
+    ask_about_unread_columns,
+    names_other_day,
+    read_other_day,
+)
 from taizhang.domain.imports.table_views import Options
 from taizhang.kernel.dues.sheet_columns import Meaning
 from taizhang.kernel.dues.sheet_periods import list_years, names_months, split_months
@@ -20,8 +26,6 @@ YEAR = re.compile(r"(20\d\d)(?:年度?)?")
 # Matches a cell that has only a date: 2018-03-05, 20180305, 3月5日.
 DAY = re.compile(r"20\d\d[年./-]\d\d?[月./-]\d\d?[日号]?|20\d{6}|\d\d?月\d\d?[日号]")
 NUMBER = re.compile(r"[\d.]{1,5}")
-# Matches the heading of a column whose small numbers are counts, amounts or groups rather than months.
-OF_NUMBERS = re.compile(r"[数额元率例龄档级组号]|金|费$")
 
 
 def ask_about_time_columns(table: DuesTable, today: date) -> Iterator[Question]:
@@ -39,7 +43,7 @@ def _recognise_times(table: DuesTable, today: date, heading: str, cells: Cells) 
     # Amounts below the heading of a month need no other column to date them.
     titles = table.table.head.parts
     if any(not any(map(names_months, titles[column.place])) for column in table.find(Meaning.PAID)):
-        has_new_days = not table.find(Meaning.DAY) and any(_is_day(cell) for _row, cell in dated)
+        has_new_days = not table.find(Meaning.DAY) and any(_is_day(cell, today) for _row, cell in dated)
         is_contradicted = is_contradicted or has_new_days or _has_other_months(heading, dated, today)
     return tuple(option for option in list_meanings() if option[0] in TIMES) if is_contradicted else ()
 
@@ -49,8 +53,9 @@ def _names_other_year(row: DuesRow, cell: Any, today: date) -> bool:
     return match is not None and int(match[1]) in {today.year - 1, today.year} - {row.year}
 
 
-def _is_day(cell: Any) -> bool:
-    return isinstance(cell, date) or DAY.fullmatch(shown_text(cell)) is not None
+def _is_day(cell: Any, today: date) -> bool:
+    text = shown_text(cell)
+    return isinstance(cell, date) or bool(DAY.fullmatch(text) or read_other_day(text, today))
 
 
 def _has_other_months(heading: str, dated: list[tuple[DuesRow, Any]], today: date) -> bool:

@@ -42,7 +42,7 @@ def test_a_row_without_a_post_is_a_secretary_only_in_a_list_of_secretaries():
 
 def test_former_and_proposed_holders_are_not_appointed():
     assert list_appointed([[*HEADS, "任职时间", "免职时间"], [*ROW, "2014.09", "2017.06"]]) == []
-    for term in ("2017.06", "2014.09-2017.06", "2014—2017"):
+    for term in ("2017.06", "2014.09-2017.06", "2014—2017", "30/06/2017", 42916):
         rows = [[*HEADS, "干到"], [*ROW, term]]
         assert list_keys(preview_rows(rows)) == ["meaning:Sheet1!D1"]
         assert list_appointed(rows, {"meaning:D": "ends_on"}) == []

@@ -40,7 +40,7 @@ class Sample:
 MEMBER = {"姓名": "赵小甲", "所在党支部": BRANCH, "入党日期": "2005-07-01", "手机号码": "12900000901"}
 POSTS = Sample(
     {"党组织": BRANCH, "姓名": "王师傅", "党内职务": "副书记", "任职日期": "2018-03-01"},
-    {"任职日期": "2018-04-01", "手机号码": "12900000999", "公民身份号码": id_number(402)},
+    {"任职日期": "2018-04-01", "免职日期": "2019-04-01", "手机号码": "12900000999", "公民身份号码": id_number(402)},
 )
 SAMPLES = {
     "people": Sample(
@@ -229,4 +229,5 @@ def test_nobody_becomes_a_secretary_unless_the_file_or_the_user_says_so(town):
     assert (death.sheets[0]["subject"]["value"], death.run.changed) == ("member", 1)
     run = offer(town, DISTRICT, write_rows(row)).run
     assert ([question["key"] for question in run.open_questions], run.changed) == (["subject:A1"], 0)
-    assert store(town, import_runs.answer(run=run, answers={"subject:A1": "post"}, **get_rights(town))).changed == 1
+    answers = {"subject:A1": "post", "posts": "replace"}
+    assert store(town, import_runs.answer(run=run, answers=answers, **get_rights(town))).changed == 1

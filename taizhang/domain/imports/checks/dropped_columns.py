@@ -26,7 +26,7 @@ from django.utils.translation import gettext, ngettext
 from taizhang.core.import_questions import REMEMBERED, Answers, Question, file_key
 from taizhang.domain.imports.cells import SHOWN_CHARACTERS, is_township_column
 from taizhang.domain.imports.checks.rules import list_spans, name_rows
-from taizhang.domain.imports.checks.states import holds_states, is_adverse
+from taizhang.domain.imports.checks.states import LONGEST_MARK, holds_states, is_adverse
 from taizhang.domain.imports.masks import find_protection, mask_text
 from taizhang.domain.imports.table_views import Protection, TableView
 from taizhang.kernel.tables.cells import readable_text
@@ -44,7 +44,6 @@ CODE = re.compile(f"[0-9a-f]{{{CODE_LENGTH}}}")
 MOST_VALUES = 8  # A column with more distinct values holds details rather than states, unless it is mostly empty.
 MOST_REMARKS = 20  # The most distinct texts that are shown of a mostly empty column.
 LONGEST_STATE = 30  # A full column of longer texts holds prose.
-LONGEST_MARK = 6  # Among many different texts, only one so short is taken for a state.
 DAY = re.compile(r"(?:19|20)\d\d(?:[年./-]\d\d?(?!\d).{0,14}|[01]\d[0-3]\d)")
 QUANTITY = re.compile(r"(?!-?[012]$)[\d\s.,:%+-]*\d%?")  # The smallest numbers may be the codes of states.
 # These stand for groups of cells. No text of a cell is equal to them, because cells are stripped.

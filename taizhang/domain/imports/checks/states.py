@@ -15,6 +15,9 @@ from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words, sa
 DENIAL = re.compile(r"[未没]\w|(?<!\w)[不无非待]\w")
 DONE = re.compile(r"已\w")  # Matches "already", as in 已归档 (filed).
 STATE_CODES = frozenset({"-1", "0", "1", "2"})
+# Matches the heading of a column whose small numbers are quantities or groups, such as 请假人数 (people on leave).
+OF_NUMBERS = re.compile(r"数(?!据)|[次量额元金率例龄档级组号分]|[时费]$")
+LONGEST_MARK = 6  # A longer text is a description rather than the name of a state.
 
 
 def holds_states(heading: str, texts: Collection[str], *, has_days: bool) -> bool:
@@ -28,12 +31,15 @@ def holds_states(heading: str, texts: Collection[str], *, has_days: bool) -> boo
         return False
     words = {"" if says_nothing(text) else plain_word(text) for text in texts}
     filled = words - {""}
+    if filled <= STATE_CODES and OF_NUMBERS.search(heading):
+        return False
     if len(words) + has_days == 1:
         return any(_is_adverse_flag(heading, word) for word in filled)
     # The rows differ. That matters if the column tells apart those that are in order, flagged or dated.
     are_flags = bool(filled) and all(word in choices("yes_no") or word in STATE_CODES for word in filled)
     are_some_dated = has_days and not filled
-    return are_flags or are_some_dated or any(map(_is_favourable, filled)) or _mentions(heading, "state_headings")
+    are_some_in_order = any(len(word) <= LONGEST_MARK and _is_favourable(word) for word in filled)
+    return are_flags or are_some_dated or are_some_in_order or _mentions(heading, "state_headings")
 
 
 def is_adverse(text: str) -> bool:

@@ -5,19 +5,27 @@ which would overrule it, such as months in a sheet of dues. The answer is an ord
 meaning, so it is remembered for the next file. Columns of states are left to `dropped_columns.py`.
 """
 
+import re
 from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import suppress
+from datetime import date
 from typing import Any
 
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.table_views import Options
+from taizhang.kernel.errors import Refused
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import readable_text
 from taizhang.kernel.tables.corrections import LEFT_OUT, name_column
 from taizhang.kernel.tables.heads import is_number_heading
 from taizhang.kernel.tables.table import Table
+from taizhang.kernel.tables.values import read_day
 from taizhang.kernel.tables.vocabulary import row_words, says_nothing
+
+# Matches a date that does not begin with its year: 30/06/2017, or 42916 in a cell that has lost its format.
+OTHER_DAY = re.compile(r"\d\d?[./-]\d\d?[./-]\d{4}|(?P<serial>4\d{4})")
 
 Cells = Mapping[int, Any]  # The filled cells of a column, by row number.
 # Given a column's heading and cells, it returns the meanings to offer, or none if the column gives no cause to ask.
@@ -48,6 +56,17 @@ def ask_about_unread_columns(
 def names_other_day(heading: str) -> bool:
     """Check whether `heading` names a day of a person's life or of the list itself, such as that of birth."""
     return any(word in heading for word in row_words("other_days"))
+
+
+def read_other_day(text: str, today: date) -> date | None:
+    """Return the date in `text` if it does not begin with its year, or else None. An unclear one is read day first."""
+    match = OTHER_DAY.fullmatch(text)
+    if match is None:
+        return None
+    for day_first in (True, False):
+        with suppress(Refused):
+            return read_day(int(text) if match["serial"] else text, today, day_first=day_first).day
+    return None
 
 
 def _list_filled(table: Table, column: int) -> Iterator[tuple[int, Any]]:

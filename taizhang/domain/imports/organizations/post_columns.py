@@ -11,7 +11,13 @@ from functools import partial
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY
-from taizhang.domain.imports.checks.unread_columns import Cells, Recogniser, ask_about_unread_columns, names_other_day
+from taizhang.domain.imports.checks.unread_columns import (
+    Cells,
+    Recogniser,
+    ask_about_unread_columns,
+    names_other_day,
+    read_other_day,
+)
 from taizhang.domain.imports.finder.finder import Finder, Naming
 from taizhang.domain.imports.finder.places import OTHER_PLACES, names_other_branch
 from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
@@ -52,11 +58,13 @@ def leave_out_ended_terms(listing: OrganizationList, today: date) -> None:
         text = row.values.get("ends_on", "")
         if not text or LASTING.search(text):
             continue
-        days = _list_days(text)
+        days = _list_days(text, today)
         if not days:
             listing.refuse(row, "ends_on", no_day(text))
         elif days[-1] <= today:
             row.post = None
+        else:
+            row.unstored.append("ends_on")
 
 
 def _ask(listing: OrganizationList, recognise: Recogniser) -> None:
@@ -77,7 +85,7 @@ def _recognise_terms(starts: dict[int, date | None], today: date, heading: str, 
     as_end = ("ends_on", gettext("The end of the term: appoint nobody whose term is over"))
     for number, cell in cells.items():
         text = readable_text(cell)
-        days = _list_days(text) if len(text) <= LONGEST_TERM and DAY.match(text) else []
+        days = _list_days(text, today) if len(text) <= LONGEST_TERM and text[0].isdecimal() else []
         if not days or LASTING.search(text) or days[-1] > today:
             continue
         start = starts[number]
@@ -99,8 +107,10 @@ def _recognise_places(rows: dict[int, ListRow], finder: Finder, heading: str, ce
     return ()
 
 
-def _list_days(text: str) -> list[date]:
+def _list_days(text: str, today: date) -> list[date]:
     """List the dates in `text`. A year or a month alone gives its last day."""
+    if other_day := read_other_day(text, today):
+        return [other_day]
     days = []
     for year, month, day in DAY.findall(text):
         first = date(int(year), int(month or 12), 1)

@@ -37,7 +37,9 @@ def write_roster(plan: RosterPlan, by: Actor, step: Step) -> ImportSummary:
     summary = write_people(plan, by, step)
     question = build_post_question(plan.roster.answers)
     posts, accounts = write_roster_posts(plan, question, by)
-    plan.roster.questions += question.ask()
+    # Other answers may change whom the roster names for a post, so this question comes last.
+    if all(other.usual for other in plan.roster.questions):
+        plan.roster.questions += question.ask()
     return replace(summary, details={**summary.details, "posts": posts, "accounts": accounts}) if posts else summary
 
 
