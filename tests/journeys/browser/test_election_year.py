@@ -21,6 +21,7 @@ def upload(page: Page, live: str, elected: dict[str, str]) -> None:
     page.set_input_files("input[type=file]", {"name": "换届.xlsx", "mimeType": "", "buffer": sheet(rows).getvalue()})
     page.get_by_role("button", name="上传并预览").click()
     expect(page.locator("main")).to_contain_text("周建华")  # whom a new secretary follows
+    page.get_by_role("button", name="以文件为准").click()
     page.get_by_role("button", name="确认导入").click()
     expect(page.get_by_text("文件内容已全部导入")).to_be_visible(timeout=60_000)
 
