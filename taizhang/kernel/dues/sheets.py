@@ -66,6 +66,8 @@ MONTH_AND_DAY = re.compile(r"(\d\d?)[月./-](\d\d?)[日号]?")
 DAY_ALONE = re.compile(r"(\d\d?)[日号]?")
 # Matches a date that cannot be mistaken for an amount.
 WRITTEN_DAY = re.compile(r"\d[月/]\d|\d[.-]\d+[.-]\d|\d[日号]|^20\d{6}$")
+# Matches a cell that has only a date: 2018-03-05, 20180305, 3月5日.
+LONE_DAY = re.compile(r"20\d\d[年./-]\d\d?[月./-]\d\d?[日号]?|20\d{6}|\d\d?月\d\d?[日号]")
 MOST_ROWS = 2400  # Enough for a year of a very large branch, with one monthly payment in each row.
 HALF_A_YEAR = timedelta(days=183)
 NO_ANSWERS: Mapping[str, str] = MappingProxyType({})
@@ -185,7 +187,7 @@ def _read_outline(table: Table, today: date, answers: Mapping[str, str]) -> Dues
     lines = find_dated_lines(table)
     if lines:
         table.leave_out(lines, Role.SECTION)
-    return DuesTable(table, read_columns(table, title, _read_year(sheet_answers[YEAR])), title, sheet_answers, lines)
+    return DuesTable(table, read_columns(table, title, read_year(sheet_answers[YEAR])), title, sheet_answers, lines)
 
 
 def _list_entries(table: DuesTable) -> Iterator[tuple[Entry, _DatedLine]]:
@@ -202,7 +204,8 @@ def _list_entries(table: DuesTable) -> Iterator[tuple[Entry, _DatedLine]]:
             yield entries[number], line
 
 
-def _read_year(text: str) -> int | None:
+def read_year(text: str) -> int | None:
+    """Return the year that `text` names, or None if it names anything else."""
     written = match_whole(text)
     is_year = written and written.kind is PeriodKind.YEAR and written.count == 12
     return written.year if written and is_year and written.year in YEARS else None
@@ -231,7 +234,7 @@ class _RowCells:
         self.cells = {column: entry.cells[key] for column, key in keys.items() if not is_unpaid(entry.cells.get(key))}
         self.row = DuesRow(table.table.sheet.name, entry.number, shown_text(self.find_cell(Meaning.NAME)), today.year)
         self.section = line.text if names_months(line.text) else ""
-        self.own_year = _read_year(shown_text(self.find_cell(Meaning.YEAR))) or line.year
+        self.own_year = read_year(shown_text(self.find_cell(Meaning.YEAR))) or line.year
 
     @contextmanager
     def noting_faults(self, column: DuesColumn) -> Iterator[None]:
@@ -272,7 +275,7 @@ class _RowCells:
             months = Months(day.month, 1, day.year) if day else _read_month_of(day_cell)
         if months is None:
             raise _unclear_months()
-        year = self.own_year or _find_year_by_day(months, self.table.title, day) or _read_year(self.answers[YEAR])
+        year = self.own_year or _find_year_by_day(months, self.table.title, day) or read_year(self.answers[YEAR])
         return months.in_year(year)
 
 
@@ -314,7 +317,7 @@ def _find_year(row_cells: _RowCells) -> int | None:
     years = [period.year for period in periods if period and period.year]
     if not years:
         years = [paid.month.year for paid in row_cells.row.payments]
-    return min(years, default=title.year or _read_year(row_cells.answers[YEAR]))
+    return min(years, default=title.year or read_year(row_cells.answers[YEAR]))
 
 
 def _read_monthly(row_cells: _RowCells, meaning: Meaning, parse: Callable[[Any, str], Decimal]) -> Decimal | None:

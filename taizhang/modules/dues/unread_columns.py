@@ -16,15 +16,12 @@ from taizhang.domain.imports.checks.unread_columns import (
 )
 from taizhang.domain.imports.table_views import Options
 from taizhang.kernel.dues.sheet_columns import Meaning
-from taizhang.kernel.dues.sheet_periods import list_years, names_months, split_months
-from taizhang.kernel.dues.sheets import DuesRow, DuesTable
+from taizhang.kernel.dues.sheet_periods import find_length, list_years, names_months, split_months
+from taizhang.kernel.dues.sheets import LONE_DAY, DuesRow, DuesTable, read_year
 from taizhang.kernel.tables.cells import shown_text
 from taizhang.modules.dues.sheet_views import list_meanings
 
 TIMES = (Meaning.MONTHS, Meaning.YEAR, Meaning.DAY)
-YEAR = re.compile(r"(20\d\d)(?:年度?)?")
-# Matches a cell that has only a date: 2018-03-05, 20180305, 3月5日.
-DAY = re.compile(r"20\d\d[年./-]\d\d?[月./-]\d\d?[日号]?|20\d{6}|\d\d?月\d\d?[日号]")
 NUMBER = re.compile(r"[\d.]{1,5}")
 
 
@@ -49,21 +46,20 @@ def _recognise_times(table: DuesTable, today: date, heading: str, cells: Cells) 
 
 
 def _names_other_year(row: DuesRow, cell: Any, today: date) -> bool:
-    match = YEAR.fullmatch(shown_text(cell))
-    return match is not None and int(match[1]) in {today.year - 1, today.year} - {row.year}
+    return read_year(shown_text(cell)) in {today.year - 1, today.year} - {row.year}
 
 
 def _is_day(cell: Any, today: date) -> bool:
     text = shown_text(cell)
-    return isinstance(cell, date) or bool(DAY.fullmatch(text) or read_other_day(text, today))
+    return isinstance(cell, date) or bool(LONE_DAY.fullmatch(text) or read_other_day(text, today))
 
 
 def _has_other_months(heading: str, dated: list[tuple[DuesRow, Any]], today: date) -> bool:
     """Check whether any of the cells in `dated` names other months than those for which its row would be recorded."""
-    texts = [(row, f"{cell.year}年{cell.month}月" if _is_month(cell) else shown_text(cell)) for row, cell in dated]
+    texts = [(row, f"{cell:%Y-%m}" if _is_month(cell) else shown_text(cell)) for row, cell in dated]
     numbers = [text for _row, text in texts if NUMBER.fullmatch(text)]
-    # A bare 3 is March only in a column of such numbers, unless they count the rows.
-    is_counting = numbers == [str(number) for number in range(1, len(numbers) + 1)] and "月" not in heading
+    # A bare 3 is March only in a column of such numbers, unless they count the rows below no word for a period.
+    is_counting = numbers == [str(number) for number in range(1, len(numbers) + 1)] and not find_length(heading)
     if is_counting or OF_NUMBERS.search(heading) or not all(map(names_months, numbers)):
         texts = [(row, text) for row, text in texts if text not in numbers]
     return any(_names_other_months(row, text, today) for row, text in texts)

@@ -133,6 +133,12 @@ def test_the_months_in_an_unread_column_are_asked_about_before_the_title_decides
     assert store(run) == ["40,2018-03-01"]
 
 
+def test_a_year_or_a_day_in_an_unread_column_is_asked_about(town):
+    for cell in ("2017", "2017年度", "2018-05-09", "5月9日"):
+        run = offer(f"2018年5月党费\n姓名,月缴党费,何时,实缴金额\n王师傅,40,{cell},40")
+        assert list_questions(run) == ["meaning:C2"]
+
+
 def test_unread_columns_that_agree_with_the_title_ask_nothing(town):
     heads = "序号,姓名,性别,入党年月,党小组,月缴党费,哪个月的,实缴金额,其他,经手人"
     assert list_questions(offer(f"2018年5月党费\n{heads}\n1,王师傅,男,2017.07,2,40,5月,40,12.5,周建华")) == []
