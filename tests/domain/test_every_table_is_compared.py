@@ -26,7 +26,9 @@ NOT_COMPARED = {
         "leaves.Leave records.Draft records.CheckIn records.PaperUpload assessments.SchemeDraft burden.Answer"
         " duties.PackDraft"
     ),
-    "it serves an import; the imported rows are the facts": "orgs.ImportRun orgs.ImportUndo registers.Layout",
+    "it serves an import; the imported rows are the facts": (
+        "orgs.ImportRun orgs.ImportUndo orgs.ImportedRow registers.Layout"
+    ),
     "it is derived from tracked rows, and calculated again every night": "registers.Turn",
     "it serves a download, and the audit trail has the request and the hashes of the file": "archives.Archive",
     "it serves the undoing of a merge, and the nightly job deletes it": "orgs.MergeUndo",

@@ -162,6 +162,7 @@
 -- Migration: orgs.0017_exempt_shares 73488d978030
 -- Migration: orgs.0018_questions_of_ended_imports 250be6eb804f
 -- Migration: orgs.0019_results_of_imports 4ec86b583c5f
+-- Migration: orgs.0020_imported_rows 09da1e77c839
 -- Migration: points.0001_initial ebff2c39e6f2
 -- Migration: points.0002_carried_entries ee81b3d5f8a6
 -- Migration: points.0003_entries_by_year_and_missed_duty ec4102759c8d
@@ -2986,6 +2987,14 @@ CREATE TABLE orgs_group (
     CONSTRAINT a_group_ends_after_it_starts CHECK (((ends_on IS NULL) OR (ends_on >= starts_on)))
 );
 
+CREATE TABLE orgs_importedrow (
+    id uuid NOT NULL,
+    subject_id uuid NOT NULL,
+    identity character varying(32) NOT NULL,
+    hashes jsonb NOT NULL,
+    run_id uuid NOT NULL
+);
+
 CREATE TABLE orgs_importrun (
     id uuid NOT NULL,
     kind character varying(20) NOT NULL,
@@ -4876,6 +4885,9 @@ ALTER TABLE ONLY orgs_exemptiondecision
 ALTER TABLE ONLY orgs_group
     ADD CONSTRAINT orgs_group_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY orgs_importedrow
+    ADD CONSTRAINT orgs_importedrow_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY orgs_importrun
     ADD CONSTRAINT orgs_importrun_pkey PRIMARY KEY (id);
 
@@ -5601,6 +5613,8 @@ CREATE INDEX idx_procrastinate_jobs_worker_not_null ON procrastinate_jobs USING 
 
 CREATE INDEX idx_procrastinate_workers_last_heartbeat ON procrastinate_workers USING btree (last_heartbeat);
 
+CREATE INDEX imported_row_by_identity ON orgs_importedrow USING btree (identity);
+
 CREATE INDEX inspections_assignment_person_id_80a968e5 ON inspections_assignment USING btree (person_id);
 
 CREATE INDEX inspections_assignment_visit_id_bd314286 ON inspections_assignment USING btree (visit_id);
@@ -5774,6 +5788,10 @@ CREATE INDEX orgs_exemptiondecision_organization_id_99e298dc ON orgs_exemptionde
 CREATE INDEX orgs_group_leader_id_9c7115ee ON orgs_group USING btree (leader_id);
 
 CREATE INDEX orgs_group_organization_id_dc2d0b76 ON orgs_group USING btree (organization_id);
+
+CREATE INDEX orgs_importedrow_run_id_7a16013f ON orgs_importedrow USING btree (run_id);
+
+CREATE INDEX orgs_importedrow_subject_id_224f91e4 ON orgs_importedrow USING btree (subject_id);
 
 CREATE INDEX orgs_membership_group_id_0aa659e1 ON orgs_membership USING btree (group_id);
 
@@ -6818,6 +6836,9 @@ ALTER TABLE ONLY orgs_group
 
 ALTER TABLE ONLY orgs_group
     ADD CONSTRAINT orgs_group_organization_id_dc2d0b76_fk_orgs_organization_id FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY orgs_importedrow
+    ADD CONSTRAINT orgs_importedrow_run_id_7a16013f_fk_orgs_importrun_id FOREIGN KEY (run_id) REFERENCES orgs_importrun(id) DEFERRABLE INITIALLY DEFERRED;
 
 ALTER TABLE ONLY orgs_importundo
     ADD CONSTRAINT orgs_importundo_run_id_a3c7c3b1_fk_orgs_importrun_id FOREIGN KEY (run_id) REFERENCES orgs_importrun(id) DEFERRABLE INITIALLY DEFERRED;

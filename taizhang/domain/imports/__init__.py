@@ -4,6 +4,6 @@ Begin with `ImportKind` in `kinds.py`, which says what a kind of import supplies
 The engine depends on no kind: `rosters/` and `organizations/` are ordinary kinds, which `apps.py` registers.
 
 A kind imports `kinds.py`, `cells.py`, `table_views.py`, `results.py`, `masks.py`, `date_orders.py`, `files/`,
-`checks/questions.py` and `finder/`. Pages and commands also import `actions/`, `answers.py`, `previews/` and
-`corrections/`.
+`comparison.py`, `checks/questions.py` and `finder/`. Pages and commands also import `actions/`, `answers.py`,
+`previews/` and `corrections/`.
 """

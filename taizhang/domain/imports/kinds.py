@@ -11,6 +11,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.app_hooks import Registry
 from taizhang.core.import_questions import Answers
 from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.imports.comparison import BroughtRow
 from taizhang.domain.imports.results import ResultLine
 from taizhang.domain.imports.table_views import Options, Protection, TableView
 from taizhang.domain.orgs.models import ImportRun
@@ -30,6 +31,7 @@ class ImportSummary:
 
     details: dict[str, Any] = field(default_factory=dict)
     about: list[UUID] = field(default_factory=list)
+    brought: Sequence[BroughtRow] = ()  # The file's values, with which the next import compares its own.
 
 
 @dataclass(frozen=True, slots=True)

@@ -78,6 +78,7 @@ name_no_person(
         models.PersonMerge: "organizations",
         models.CalendarChange: "days",
         models.ImportRun: "refused",
+        models.ImportedRow: "hashes",
     }
 )
 
@@ -101,6 +102,19 @@ def merge_memberships(merge: Merge) -> None:
     )
     if survivor is not None:
         check_merged_status(merge, survivor, of_duplicate, of_survivor)
+
+
+@merge_rule({models.ImportedRow: "subject_id"})
+def merge_imported_rows(merge: Merge) -> None:
+    """Give the survivor what imports brought for the duplicate, so that the same roster does not add it again.
+
+    The hashes of a withdrawn record are deleted.
+    """
+    rows = models.ImportedRow.objects.filter(subject_id=merge.duplicate.pk)
+    if merge.survivor is None:
+        merge.journal.delete(rows)
+    else:
+        merge.journal.update_leniently(rows, subject_id=merge.survivor.pk)
 
 
 @merge_rule({})

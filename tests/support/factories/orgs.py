@@ -21,6 +21,7 @@ from taizhang.domain.orgs.models import (
     Exemption,
     ExemptionDecision,
     Group,
+    ImportedRow,
     ImportRun,
     ImportUndo,
     Membership,
@@ -135,6 +136,11 @@ def calendar_change() -> CalendarChange:
 def import_undo() -> ImportUndo:
     """What an import without rows needs to be undone."""
     return ImportUndo.objects.create(run=import_run())
+
+
+def imported_row() -> ImportedRow:
+    """What an import without values has brought for a person."""
+    return ImportedRow.objects.create(run=import_run(), subject_id=person().pk, hashes={})
 
 
 def import_run() -> ImportRun:

@@ -70,7 +70,7 @@ TOLD_ELSEWHERE = {
     "a question bank or a paper": ("questionimport", "pool"),
     "a course": ("session", "sessionattendance", "invitation", "share"),
     "the entry of a committee's meeting": ("meetingsheet", "resolution"),
-    "an import": ("importundo", "importcoverage"),
+    "an import": ("importundo", "importedrow", "importcoverage"),
     "an election": ("exclusion", "candidate", "electionround", "deletedround"),
     "a consultation": ("diagnosis", "prescription", "followup"),
     "the page of the year end": ("yearenddecision",),

@@ -28,6 +28,7 @@ from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.checks.dropped_columns import LEAVE_OUT, list_decisions
 from taizhang.domain.imports.checks.omissions import shorten_omissions
 from taizhang.domain.imports.checks.rules import Findings
+from taizhang.domain.imports.comparison import store_brought_rows
 from taizhang.domain.imports.corrections.returns import find_returned, join_returned
 from taizhang.domain.imports.examination import COUNTED, Examination, Examiner, RollBackImport
 from taizhang.domain.imports.files import storage
@@ -405,6 +406,8 @@ def _write_import(
     if not applying.update(**ending, **written.counts, done=run.rows, answers=answers, questions=questions):
         raise ImportCancelled
     changes = log.list_changes() if log else written.summary.details
+    # The hashes stay out of `changes`, so that an import which changes nothing else never bars undoing another.
+    store_brought_rows(run, written.summary.brought)
     undo = ImportUndo.objects.create(run=run, changes=changes, notes=examination.notes)
     keep_results(undo, group_results(examination.written.results, examination.findings))
     details = {"kind": run.kind, "sha256": run.sha256, **written.counts, **written.summary.details}

@@ -2,15 +2,17 @@
 
 from contextlib import ExitStack
 from datetime import datetime
+from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.core.retention import find_retention_rule
+from taizhang.core.statements import bind_keys
 from taizhang.core.undo.row_log import Changes
 from taizhang.core.undo.undoing import build_built_on_error, refuse_later_acts, undo_changes
 from taizhang.domain.imports.kinds import IMPORT_KINDS
-from taizhang.domain.orgs.models import ImportRun, ImportUndo, Membership, Person
+from taizhang.domain.orgs.models import ImportedRow, ImportRun, ImportUndo, Membership, Person
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.signals import ending_changed, import_followers_wanted, import_undoing, import_undone
 from taizhang.kernel.errors import N_, Refused, name_with_address
@@ -55,6 +57,7 @@ def undo_import(*, run: ImportRun, by: Actor) -> ImportRun:
             followers.enter_context(follower)
         _restore_rows(run, undo_record.changes, by)
     import_undone.send(sender=ImportRun, run=run, by=by)
+    ImportedRow.objects.filter(run=run).delete()
     undo_record.delete()
     ImportRun.objects.filter(pk=run.pk).update(**run.build_ending(ImportState.UNDONE, run.ended_at, run.because))
     run.refresh_from_db()
@@ -74,6 +77,9 @@ def _restore_rows(run: ImportRun, changes: Changes, by: Actor) -> None:
     refuse_later_acts(applied, kind.built_on_by)
     import_undoing.send(sender=ImportRun, changes=changes, by=by)
     undo_changes(changes, applied.number)
+    # Later imports may have listed the removed rows too.
+    removed = [UUID(key) for key in _list_keys(changes, "added")]
+    ImportedRow.objects.filter(subject_id__in=bind_keys(removed)).delete()
     _announce_undone_endings(changes, by)
 
 

@@ -1,15 +1,20 @@
 """Compare a list of administrative divisions with the organisation tree, and create or rename organisations."""
 
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from graphlib import CycleError, TopologicalSorter
+
+from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.imports.comparison import BroughtRow, Comparison
+from taizhang.domain.imports.history import read_history
 from taizhang.domain.imports.kinds import ImportSummary, Step
 from taizhang.domain.imports.organizations.divisions import Division, DivisionList, DivisionRow
+from taizhang.domain.imports.results import join_parts
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.orgs.keepers import covers_parent, own_change_error
@@ -158,14 +163,24 @@ class TreePlan:
     unchanged: list[DivisionRow] = field(default_factory=list)
     # Rows whose founding date differs from the stored one, which is kept.
     other_foundings: list[DivisionRow] = field(default_factory=list)
+    corrected: list[DivisionRow] = field(default_factory=list)  # Rows for which a name that was set by hand stays.
+    brought: list[BroughtRow] = field(default_factory=list)  # The names that the list gives to stored organisations.
 
 
-def plan_divisions(listing: DivisionList, where: ImportScope, today: date) -> TreePlan:
+def plan_division_file(listing: DivisionList, where: ImportScope, today: date) -> TreePlan:
+    """Plan the import of a file that holds only a list of divisions, and add its questions to `listing`."""
+    comparison = Comparison(listing.answers)
+    plan = plan_divisions(listing, where, today, comparison)
+    listing.questions += comparison.ask()
+    return plan
+
+
+def plan_divisions(listing: DivisionList, where: ImportScope, today: date, comparison: Comparison) -> TreePlan:
     """Compare a list of divisions with the tree as of `today`, in a fixed number of queries, and return the plan.
 
     Faults are added to `listing`.
     """
-    planner = _DivisionPlanner(listing, where, today)
+    planner = _DivisionPlanner(listing, where, today, comparison)
     for row in planner.in_order():
         if row.faulty:
             continue
@@ -179,7 +194,7 @@ def plan_divisions(listing: DivisionList, where: ImportScope, today: date) -> Tr
 class _DivisionPlanner:
     """The builder of a `TreePlan`, which compares each row of a list of divisions with the stored organisations."""
 
-    def __init__(self, listing: DivisionList, where: ImportScope, today: date) -> None:
+    def __init__(self, listing: DivisionList, where: ImportScope, today: date, comparison: Comparison) -> None:
         self.planned = TreePlan(listing)
         self.where = where
         self.today = today
@@ -189,6 +204,9 @@ class _DivisionPlanner:
         codes = {*self.rows, *(row.parent for row in listing.rows)}
         rows = Placement.objects.filter(organization__code__in=codes).select_related("organization", "parent")
         self.places: dict[str, Placement] = {row.organization.code: row for row in rows.order_by("starts_on")}
+        self.comparison = comparison
+        keys = {placement.organization_id for placement in self.places.values()}
+        comparison.load(keys, read_history(keys))
         self.top = Placement.objects.filter(parent__isnull=True, ends_on__isnull=True).first()
         self.allowed: set[str] = set()  # The codes of the organisations that this file creates within the user's scope.
 
@@ -216,12 +234,28 @@ class _DivisionPlanner:
         self._refuse_other(row, placement, division)
         if row.founded_on and row.founded_on != placement.organization.founded_on:
             self.planned.other_foundings.append(row)
+        self.planned.brought.append(BroughtRow(placement.organization_id, _list_names(division)))
+        division = self._keep_corrections(row, placement, division)
         if (placement.name, placement.short_name) == (division.name, division.short_name):
             self.planned.unchanged.append(row)
         elif not covers_parent(self.where, placement.path):
             raise MisplacedDivision("name", own_change_error(placement))
         else:
             self.planned.changed.append(PlannedRenaming(row, placement, division))
+
+    def _keep_corrections(self, row: DivisionRow, placement: Placement, division: Division) -> Division:
+        """Return `division` with the stored names in place of those that must not replace them."""
+        titles = {"name": gettext("Name"), "short_name": gettext("Short name")}
+        kept = {}
+        for item, listed in _list_names(division).items():
+            stored = getattr(placement, item)
+            label = join_parts(placement.name, titles[item])
+            key = placement.organization_id
+            if listed != stored and self.comparison.keeps(key, item, listed=listed, stored=stored, label=label):
+                kept[item] = stored
+        if kept:
+            self.planned.corrected.append(row)
+        return replace(division, **kept)
 
     def _found(self, row: DivisionRow, division: Division) -> None:
         """Plan a new organisation for `row`, after checking its parent or, for a district, that it may be the root."""
@@ -275,6 +309,10 @@ class _DivisionPlanner:
             raise other_parent_error(placement)
 
 
+def _list_names(division: Division) -> dict[str, str]:
+    return {"name": division.name, "short_name": division.short_name}
+
+
 def write_divisions(plan: TreePlan, by: Actor, step: Step) -> ImportSummary:
     """Create and rename the organisations of `plan`, with an audit entry for each."""
     since = first_day() or by.on
@@ -290,7 +328,8 @@ def write_divisions(plan: TreePlan, by: Actor, step: Step) -> ImportSummary:
         )
         for organization in plan.added
     ]
-    create_organizations(entries=entries, by=by)
+    created = zip(create_organizations(entries=entries, by=by), plan.added, strict=True)
+    brought = [BroughtRow(organization.pk, _list_names(planned.to)) for organization, planned in created]
     for _entry in entries:
         step()
     because = in_site_language(N_("Import of divisions"))
@@ -306,4 +345,4 @@ def write_divisions(plan: TreePlan, by: Actor, step: Step) -> ImportSummary:
             by=by,
         )
         step()
-    return ImportSummary()
+    return ImportSummary(brought=[*plan.brought, *brought])

@@ -159,6 +159,7 @@ class DivisionList:
     rows: list[DivisionRow] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
     questions: list[Question] = field(default_factory=list)
+    answers: Answers = field(default_factory=dict)
 
     def refuse(self, line: DivisionRow, key: str, refusal: Refused) -> None:
         """Mark the row `line` as faulty, and record `refusal` as a fault of its field `key`.
@@ -188,6 +189,7 @@ def read_divisions(path: Path, today: date, answers: Answers | None = None) -> D
     sheets = load_sheets(path, answers or {})
     tables = find_division_tables(sheets)
     listing = read_division_tables(tables, sheets, today) if tables else DivisionList(())
+    listing.answers = answers or {}
     listing.questions += ask_about_tables(tables, "division")
     return listing
 

@@ -6,7 +6,7 @@ from functools import partial
 from django.utils.translation import gettext
 
 from taizhang.domain.imports.kinds import ImportKind
-from taizhang.domain.imports.organizations.division_plan import plan_divisions, write_divisions
+from taizhang.domain.imports.organizations.division_plan import plan_division_file, write_divisions
 from taizhang.domain.imports.organizations.divisions import read_divisions
 from taizhang.domain.imports.organizations.lists import read_district_kind
 from taizhang.domain.imports.organizations.plan import plan_district, write_district
@@ -23,7 +23,7 @@ def build_import_kinds() -> list[ImportKind]:
     divisions = ImportKind(
         "divisions",
         read=lambda path, today, _fictional, answers: read_divisions(path, today, answers),
-        plan=lambda listing, where, by, _lock: plan_divisions(listing, where, by.on),
+        plan=lambda listing, where, by, _lock: plan_division_file(listing, where, by.on),
         write=write_divisions,
         show=show_divisions,
         list_results=list_division_results,

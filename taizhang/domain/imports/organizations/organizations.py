@@ -14,7 +14,7 @@ the table. The unit is the workplace, such as a school or company, in which an o
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -25,6 +25,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.undo.row_log import watch
+from taizhang.domain.imports.comparison import BroughtRow, Comparison
 from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, require_one, sort_parents_first
 from taizhang.domain.imports.finder.finder import Finder, Naming
 from taizhang.domain.imports.finder.names import (
@@ -35,10 +36,12 @@ from taizhang.domain.imports.finder.names import (
     shorten_name,
 )
 from taizhang.domain.imports.finder.places import detect_place_column
+from taizhang.domain.imports.history import read_history
 from taizhang.domain.imports.organizations.categories import find_category, find_stated_category
 from taizhang.domain.imports.organizations.elections import ELECTED_ON, has_later_election
 from taizhang.domain.imports.organizations.followers import resolve_following_branches
 from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
+from taizhang.domain.imports.results import join_parts
 from taizhang.domain.imports.rosters.row_checks import agrees_with_stored_day
 from taizhang.domain.orgs.actions.organizations import (
     OrganizationBuilder,
@@ -61,6 +64,7 @@ from taizhang.kernel.errors import N_, Refused
 
 UNIT_ITEMS = ("unit_kind", "unit_situation", "unit_name", "unit_founding")
 SET_FROM_ABOVE = ("founded_on", "name", "category")  # The items that only a higher level may change.
+COMPARED_ITEMS = (*SET_FROM_ABOVE, ELECTED_ON, *UNIT_ITEMS)
 
 
 @dataclass(eq=False, slots=True)
@@ -73,6 +77,7 @@ class ListedOrganization:
     before: dict[str, str] = field(default_factory=dict)  # The stored values that the row replaces, by item key.
     elected_on: date | None = None  # The stored date of the last election.
     parent_ground: str = ""  # The reason why a new organisation is placed below its parent, for display.
+    kept: list[str] = field(default_factory=list)  # The items whose stored values stay, because a person set them.
 
 
 @dataclass(slots=True)
@@ -92,20 +97,34 @@ class CreationResult:
         """Return the created, changed and unchanged organisations together."""
         return (*self.added, *self.changed, *self.unchanged)
 
+    def list_brought_rows(self) -> Iterator[BroughtRow]:
+        """Yield what the rows have brought, without the values that the import could not store."""
+        for listed in self.all():
+            values = listed.row.values
+            unstored = set(listed.row.unstored).difference(listed.kept)
+            if listed.one.key:
+                yield BroughtRow(
+                    listed.one.key,
+                    {key: values[key] for key in COMPARED_ITEMS if values.get(key) and key not in unstored},
+                )
 
-def create_listed_organizations(lists: Sequence[OrganizationList], directory: Directory, by: Actor) -> CreationResult:
+
+def create_listed_organizations(
+    lists: Sequence[OrganizationList], directory: Directory, comparison: Comparison, by: Actor
+) -> CreationResult:
     """Create the listed organisations that do not exist yet, and update those that do.
 
     The faults of a row are recorded in its list.
     """
-    return _OrganizationCreator(directory, by).found(lists)
+    return _OrganizationCreator(directory, comparison, by).found(lists)
 
 
 class _OrganizationCreator:
     """The creator and updater of the organisations in all lists of one import."""
 
-    def __init__(self, directory: Directory, by: Actor) -> None:
+    def __init__(self, directory: Directory, comparison: Comparison, by: Actor) -> None:
         self.directory = directory
+        self.comparison = comparison
         self.by = by
         self.done = CreationResult()
         # The new organisations, keyed by the `id()` of their `KnownOrganization`.
@@ -117,10 +136,9 @@ class _OrganizationCreator:
 
     @cached_property
     def _described(self) -> dict[str, Any]:
-        """The stored contact, last election and unit details of every organisation, by code."""
-        return {
-            row["code"]: row for row in Organization.objects.values("code", "contact_name", ELECTED_ON, *UNIT_ITEMS)
-        }
+        """The stored ID, contact, last election and unit details of every organisation, by code."""
+        rows = Organization.objects.values("id", "code", "contact_name", ELECTED_ON, *UNIT_ITEMS)
+        return {row["code"]: row for row in rows}
 
     @cached_property
     def _short_names(self) -> dict[str, str]:
@@ -128,6 +146,9 @@ class _OrganizationCreator:
 
     def found(self, lists: Sequence[OrganizationList]) -> CreationResult:
         """Create the new organisations of `lists`, parents first, and update the existing ones."""
+        if lists:
+            keys = [stored["id"] for stored in self._described.values()]
+            self.comparison.load(keys, read_history(keys))
         new = self._match_rows(lists)
         for listed in new:
             self.directory.add(listed.one, listed.row.values.get("short_name", ""))
@@ -203,7 +224,9 @@ class _OrganizationCreator:
         if "founded_on" in values and not agrees_with_stored_day(values, "founded_on", organization.founded_on):
             listed.before["founded_on"] = str(organization.founded_on)
         stored = self._described[organization.code]
-        category = _compare_unit(listed, stored)
+        _compare_unit(listed, stored)
+        self._keep_corrections(listed, UNIT_ITEMS, values)
+        category = _compare_category(listed)
         if organization not in self.directory.find(values["name"]):
             if values.get("code"):
                 listed.before["name"] = organization.name
@@ -214,6 +237,7 @@ class _OrganizationCreator:
         listed.elected_on = stored[ELECTED_ON] if ELECTED_ON in values else None
         if has_later_election(listed.row, listed.elected_on):
             listed.before[ELECTED_ON] = str(listed.elected_on or "")
+        self._keep_corrections(listed, (*SET_FROM_ABOVE, ELECTED_ON), {**values, "category": category})
         listed.row.unstored += _list_unstored(listed, self.directory, stored, self._short_names.get(stored["code"], ""))
         if not listed.before:
             self.done.unchanged.append(listed)
@@ -221,6 +245,17 @@ class _OrganizationCreator:
         with transaction.atomic():  # A refusal must roll back only this row's changes.
             self._correct(listed, category)
         self.done.changed.append(listed)
+
+    def _keep_corrections(self, listed: ListedOrganization, keys: Sequence[str], values: dict[str, Any]) -> None:
+        """Take those of the items `keys` out of `listed.before` whose stored values are not to give way to `values`."""
+        one = listed.one
+        stored = self._described[one.code] | {"name": one.name, "category": one.category, "founded_on": one.founded_on}
+        for key in [key for key in keys if key in listed.before]:
+            label = join_parts(one.name, listed.list.table.head.title(key) or gettext("Category"))
+            if self.comparison.keeps(stored["id"], key, listed=values[key], stored=stored[key], label=label):
+                del listed.before[key]
+                listed.kept.append(key)
+                listed.row.unstored.append(key)
 
     def _correct(self, listed: ListedOrganization, category: Category | None) -> None:
         """Update a stored organisation from its imported row, changing only the fields in `listed.before`."""
@@ -354,17 +389,21 @@ def _list_unstored(
     return [key for key, agrees in agreements.items() if values.get(key) and not agrees]
 
 
-def _compare_unit(listed: ListedOrganization, stored: dict[str, Any]) -> Category | None:
-    """Put the old values of the work unit details and category that an imported row changes into `listed.before`.
-
-    Return the category that the row states. A category is inferred from the kind of work unit only if that kind has
-    changed, so that re-importing a list does not override a category chosen by hand.
-    """
+def _compare_unit(listed: ListedOrganization, stored: dict[str, Any]) -> None:
+    """Put the old values of the work unit details that an imported row changes into `listed.before`."""
     values = listed.row.values
-    known = listed.one.category
     situations: dict[str, str] = dict(UnitSituation.choices)
     for key in (key for key in UNIT_ITEMS if values.get(key) and values[key] != stored[key]):
         listed.before[key] = situations.get(stored[key], stored[key])
+
+
+def _compare_category(listed: ListedOrganization) -> Category | None:
+    """Return the category that an imported row states, and put another stored one into `listed.before`.
+
+    A category is inferred from the kind of work unit only if that kind changes.
+    """
+    values = listed.row.values
+    known = listed.one.category
     category = find_stated_category(values, listed.one.kind) if "unit_kind" in listed.before else values.get("category")
     if category and known and category is not known:
         listed.before["category"] = str(known.label)

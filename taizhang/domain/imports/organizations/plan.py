@@ -11,6 +11,7 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Question, answers_of, file_key
 from taizhang.domain.imports.cells import ImportScope, name_some
+from taizhang.domain.imports.comparison import BroughtRow, Comparison
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.kinds import ImportSummary, Step
 from taizhang.domain.imports.organizations.division_plan import TreePlan, plan_divisions, write_divisions
@@ -57,6 +58,8 @@ class DistrictPlan:
 
     files: DistrictFiles
     where: ImportScope
+    comparison: Comparison
+    brought: list[BroughtRow] = field(default_factory=list)
     divisions: list[TreePlan] = field(default_factory=list)
     organizations: CreationResult = field(default_factory=CreationResult)
     rosters: list[RosterPlan] = field(default_factory=list)
@@ -103,7 +106,7 @@ def plan_district(files: DistrictFiles, where: ImportScope, _by: Actor, _write: 
     The files cannot be compared beforehand, because a later file depends on the organisations that an earlier one
     creates.
     """
-    return DistrictPlan(files, where)
+    return DistrictPlan(files, where, Comparison(files.answers))
 
 
 def write_district(planned: DistrictPlan, by: Actor, step: Step) -> ImportSummary:
@@ -111,7 +114,7 @@ def write_district(planned: DistrictPlan, by: Actor, step: Step) -> ImportSummar
     about = _carry_out(planned, by, step)
     planned.files.summary = tuple(_summary(planned))
     counts = {"organizations": len(planned.organizations.added), "posts": planned.post_count}
-    return ImportSummary({**counts, "accounts": planned.accounts}, about)
+    return ImportSummary({**counts, "accounts": planned.accounts}, about, planned.brought)
 
 
 def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
@@ -129,17 +132,22 @@ def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
             code="imports.no-top",
         )
     for _label, official in files.divisions:
-        planned.divisions.append(plan_divisions(official, where, by.on))
-        write_divisions(planned.divisions[-1], by, step)
+        planned.divisions.append(plan_divisions(official, where, by.on, planned.comparison))
+        planned.brought += write_divisions(planned.divisions[-1], by, step).brought
     directory = Directory(by.on, where) if files.divisions else directory
-    planned.organizations = create_listed_organizations(files.organizations, directory, by)
+    planned.organizations = create_listed_organizations(files.organizations, directory, planned.comparison, by)
+    planned.brought += planned.organizations.list_brought_rows()
     _create_unlisted(planned, directory, by)
     about: list[UUID] = []
     for settler in _settle_rosters(files, Branches(directory, by.on)):
-        planned.rosters.append(plan_settled_roster(settler, by.on, lock=True))
-        about += write_people(planned.rosters[-1], by, step).about
+        planned.rosters.append(plan_settled_roster(settler, by.on, planned.comparison, lock=True))
+        summary = write_people(planned.rosters[-1], by, step)
+        about += summary.about
+        planned.brought += summary.brought
     note_missing_members(planned.rosters, by.on)
     _appoint(planned, by)
+    _refuse_list_of_strangers(planned)
+    files.asked += planned.comparison.ask()
     entering = [row for roster in planned.rosters for row in roster.entering]
     files.asked += ask_about_titles(entering, files.answers)
     return about
@@ -166,6 +174,21 @@ def _appoint(planned: DistrictPlan, by: Actor) -> None:
         post_count, account_count = write_roster_posts(roster, by)
         planned.roster_posts += post_count
         planned.accounts += account_count
+
+
+def _refuse_list_of_strangers(planned: DistrictPlan) -> None:
+    """Refuse the rows of a list of posts that names no member at all, such as a list of an office's staff."""
+    if planned.files.rosters or planned.files.asked or planned.added or planned.changed or planned.unchanged:
+        return
+    for nominee in planned.posts.strangers:
+        refusal = Refused(
+            N_("{name} is not a formal member of this organisation, and cannot hold a post in it."),
+            N_("Import the roster first. For an office's staff, use “Add a staff member” on the organisation's page."),
+            code="imports.no-member",
+            name=nominee.name,
+        )
+        nominee.list.refuse(nominee.row, nominee.key, refusal)
+    planned.posts.strangers.clear()
 
 
 def _settle_rosters(files: DistrictFiles, branches: Branches) -> list[BranchResolver]:
@@ -203,7 +226,7 @@ def _create_unlisted(planned: DistrictPlan, directory: Directory, by: Actor) -> 
             files.asked.append(replace(question, key=key, file=listing.label))
         elif answer == FOUND:
             files.unlisted.append(listing)
-    planned.organizations.add(create_listed_organizations(files.unlisted, directory, by))
+    planned.organizations.add(create_listed_organizations(files.unlisted, directory, planned.comparison, by))
     if files.unlisted:
         match_post_organizations(files.posts, directory)
 

@@ -36,7 +36,10 @@ def list_division_results(plan: TreePlan) -> Iterator[ResultLine]:
         outcome = join_parts(*(describe_change(title, old, new) for title, old, new in names if old != new))
         yield _describe_division(Effect.CHANGED, change.row, change.to.name, outcome)
     for row in plan.unchanged:
-        yield _describe_division(Effect.UNCHANGED, row, named[row.code].name, kind_names[named[row.code].kind])
+        line = _describe_division(Effect.UNCHANGED, row, named[row.code].name, kind_names[named[row.code].kind])
+        yield (
+            replace(line, ground=gettext("The correction in the register is kept.")) if row in plan.corrected else line
+        )
 
 
 def _name_kinds() -> dict[Kind, str]:

@@ -15,6 +15,7 @@ from taizhang.core.bulk import copy_rows
 from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
 from taizhang.domain.imports.kinds import ImportSummary, Step
+from taizhang.domain.imports.rosters.corrections import list_brought_rows
 from taizhang.domain.imports.rosters.members import (
     MemberChange,
     NewMember,
@@ -226,4 +227,5 @@ def write_people(plan: RosterPlan, by: Actor, step: Step) -> ImportSummary:
     keys += changed_ids
     counts = Counter(item for change in plan.changed for item in _list_changed_titles(change))
     ids_hash = sha256("\n".join(map(str, keys)).encode()).hexdigest()
-    return ImportSummary({"items": dict(counts), "ids_sha256": ids_hash}, keys)
+    rows = [*(change.row for change in plan.added), *(change.row for change in plan.changed), *plan.unchanged]
+    return ImportSummary({"items": dict(counts), "ids_sha256": ids_hash}, keys, list(list_brought_rows(rows)))

@@ -119,7 +119,8 @@ def compare_export(path: Path, where: ImportScope, today: date, *, fictional: bo
     roster = read_roster(path, today, fictional=fictional, answers=COMPARISON_ANSWERS)
     if not roster.tables:
         raise missing_columns(roster.sheets, MEMBER_HEADINGS, NAME_COLUMN)
-    plan = plan_settled_roster(BranchResolver(roster, Branches(Directory(today, where), today)), today, lock=False)
+    resolver = BranchResolver(roster, Branches(Directory(today, where), today))
+    plan = plan_settled_roster(resolver, today, comparison=None, lock=False)
     people = Person.objects.in_bulk([change.person_id for change in plan.changed])
     unknown = [member.row for member in plan.added]
     unknown += [change.row for change in plan.changed if not change.is_reached]

@@ -10,6 +10,7 @@ from django.db.models import Q, QuerySet
 from django.db.models.expressions import RawSQL
 
 from taizhang.core.inputs import list_inputs
+from taizhang.core.statements import bind_keys
 from taizhang.domain.orgs.inputs import PersonDetails
 from taizhang.domain.orgs.merges.likeness import Traits
 from taizhang.domain.orgs.merges.survivors import find_current_records
@@ -37,6 +38,13 @@ class KnownPerson:
         """Return the person's membership on the day `today`, or None."""
         return next((row for row in self.memberships if row.holds(today)), None)
 
+    def list_chain(self, current: Membership) -> list[Membership]:
+        """List the memberships up to the first of those that lead to `current` without a change of branch."""
+        chain = [membership for membership in self.memberships if membership.starts_on <= current.starts_on]
+        while len(chain) > 1 and chain[-2].organization_id == current.organization_id:
+            chain.pop()
+        return chain
+
     @property
     def key(self) -> UUID:
         """The person's primary key."""
@@ -57,6 +65,12 @@ class KnownPerson:
     def traits(self) -> Traits:
         """The details that distinguish the person from namesakes."""
         return Traits(*(self.columns[name] for name in Traits._fields))
+
+
+def find_people(keys: Collection[UUID], *, lock: bool) -> dict[UUID, KnownPerson]:
+    """Find the people with the IDs `keys`, keyed by ID. `lock` locks their rows."""
+    people = _load_people(Person.objects.filter(pk__in=bind_keys(keys)), lock=lock)
+    return {person.key: person for person in people}
 
 
 def find_numbered_people(indexes: Collection[str], *, lock: bool) -> dict[str, KnownPerson]:

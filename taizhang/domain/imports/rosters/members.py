@@ -1,8 +1,8 @@
 """Compare an imported roster with the stored members, and plan which rows add, change or are refused.
 
 `plan_roster` is the entry point. It resolves the branches (`belonging.py`), matches rows with stored people
-(`namesakes.py`), and plans each row as added, changed or unchanged. Changes in locked periods then wait for an answer.
-`changes.py` writes the plan.
+(`namesakes.py`), keeps what people have corrected (`corrections.py`), and plans each row as added, changed or
+unchanged. Changes in locked periods then wait for an answer. `changes.py` writes the plan.
 
 `_plan_row_or_ending` tells four kinds of row apart:
 
@@ -30,9 +30,11 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import uuid_array
 from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.domain.imports.cells import ImportScope, name_some
+from taizhang.domain.imports.comparison import Comparison
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.rosters.belonging import BranchResolver
 from taizhang.domain.imports.rosters.branches import Branches
+from taizhang.domain.imports.rosters.corrections import Corrections, list_values, select_membership
 from taizhang.domain.imports.rosters.doubts import find_change_doubts, find_entering_doubts
 from taizhang.domain.imports.rosters.endings import (
     EndingPlanner,
@@ -193,8 +195,10 @@ def plan_roster(roster: Roster, where: ImportScope, today: date, *, lock: bool =
     branches = Branches(Directory(today, where), today)
     settler = BranchResolver(roster, branches, reads_titles=trusts_titles(roster.answers))
     settler.use(roster.answers)
-    planned = plan_settled_roster(settler, today, lock=lock)
+    comparison = Comparison(roster.answers)
+    planned = plan_settled_roster(settler, today, comparison, lock=lock)
     note_missing_members([planned], today)
+    roster.questions += comparison.ask()
     roster.questions += ask_about_titles(planned.entering, roster.answers)
     return planned
 
@@ -213,8 +217,13 @@ def note_missing_members(plans: Sequence[RosterPlan], today: date) -> None:
         missing = [member for member in missing if member.branch not in branches]
 
 
-def plan_settled_roster(settler: BranchResolver, today: date, *, lock: bool) -> RosterPlan:
-    """Return the `RosterPlan` for the roster whose branches `settler` has resolved, asking about any that remain."""
+def plan_settled_roster(
+    settler: BranchResolver, today: date, comparison: Comparison | None, *, lock: bool
+) -> RosterPlan:
+    """Return the `RosterPlan` for the roster whose branches `settler` has resolved, asking about any that remain.
+
+    Without a `comparison`, the plan lists every difference, even where a person has corrected the stored value.
+    """
     roster = settler.roster
     planned = RosterPlan(roster, settler.branches)
     settler.ask()
@@ -222,13 +231,20 @@ def plan_settled_roster(settler: BranchResolver, today: date, *, lock: bool) -> 
     for row in roster.rows:
         if "id_number" in row.values:
             row.index = blind_index(row.values["id_number"].number)
+        row.listed = list_values(row)
     planned.groups = list_groups(today) if roster.has("group") else {}
-    match_people(roster, planned.branches.names.keys(), today, lock=lock)
+    match_people(roster, planned.branches.names.keys(), today, comparison, lock=lock)
     settle_remarks(roster, today)
+    for row in roster.rows:
+        if row.hints:  # A remark may have added values.
+            row.listed = list_values(row)
 
     # Planning fills in the missing first days, so note beforehand which rows state their own.
     dated = {row for row in roster.rows if "starts_on" in row.values}
-    _plan_all_rows(planned, today)
+    group_names = {key: name for (_branch, name), key in planned.groups.items()}
+    reach = planned.branches.names.keys()
+    corrections = Corrections(comparison, roster.rows, reach, group_names, today) if comparison else None
+    _plan_all_rows(planned, corrections, today)
     _hold_back_locked_changes(planned)
     _withhold_unreached(planned, today)
     report_doubts(_find_doubts(planned, dated, today))
@@ -236,7 +252,7 @@ def plan_settled_roster(settler: BranchResolver, today: date, *, lock: bool) -> 
     return planned
 
 
-def _plan_all_rows(planned: RosterPlan, today: date) -> None:
+def _plan_all_rows(planned: RosterPlan, corrections: Corrections | None, today: date) -> None:
     """Add each row of the roster to the plan, or else record its fault or the question that it waits for."""
     roster = planned.roster
     standing = StandingQuestion(roster, today)
@@ -245,7 +261,11 @@ def _plan_all_rows(planned: RosterPlan, today: date) -> None:
         try:
             _refuse_branch(planned, row, today)  # Faulty rows are checked too, so that all faults are reported at once.
             _refuse_foreign_applicant(planned, row)
-            if row.branch is not None and row.is_ready:
+            if row.branch is None or not row.is_ready:
+                continue
+            if corrections and row.known and corrections.overrule(row, row.known):
+                planned.unchanged.append(row)
+            else:
                 _plan_row_or_ending(planned, endings, standing, row, today)
         except RowConflict as conflict:
             roster.refuse(row, conflict.key, conflict.refusal)
@@ -363,6 +383,7 @@ def _plan_ending(planned: RosterPlan, endings: EndingPlanner, row: RosterRow, pe
     # The person is still a member of another branch, which agrees only with a row that says "moved out".
     elif last is not None and departure is None and row.values["ending"] is not Ending.MOVED_OUT:
         raise _other_branch_error()
+    row.listed = select_membership(row.listed) if ending or (is_same_branch and departure) else {}
     if ending is None or last is None:
         planned.unchanged.append(row)
         return
@@ -477,10 +498,7 @@ def _find_corrected_membership(row: RosterRow, person: KnownPerson, current: Mem
 
     This is the first of the person's consecutive memberships in the current branch.
     """
-    chain = [membership for membership in person.memberships if membership.starts_on <= current.starts_on]
-    # Go back to the first of the consecutive memberships in the current branch.
-    while len(chain) > 1 and chain[-2].organization_id == current.organization_id:
-        chain.pop()
+    chain = person.list_chain(current)
     since = row.values.get("starts_on")
     first = chain[-1]
     if since is None or agrees_with_stored_day(row.values, "starts_on", first.starts_on):

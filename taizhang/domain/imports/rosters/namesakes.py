@@ -1,8 +1,8 @@
 """Match roster rows to stored people where the row or the stored person has no identity number.
 
-`match_people` is the entry. It first matches by identity number. `_Matcher` then pairs the remaining rows with
-namesakes in the same branch, where each is the other's single best fit. It applies the user's answers, and asks about
-the rows that are still doubtful.
+`match_people` is the entry. It first matches by identity number, and then by what the last import brought. `_Matcher`
+pairs the remaining rows with namesakes in the same branch, where each is the other's single best fit. It applies the
+user's answers, and asks about the rows that are still doubtful.
 
 Two records are alike if none of their traits, such as sex and date of birth, contradict. `row.index` is the blind index
 (a keyed hash) of the row's identity number.
@@ -23,6 +23,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.comparison import Comparison
+from taizhang.domain.imports.rosters.corrections import recognize_rows
 from taizhang.domain.imports.rosters.known_people import KnownPerson, find_named_people, find_numbered_people
 from taizhang.domain.imports.rosters.open_days import EACH
 from taizhang.domain.imports.rosters.roster import Roster
@@ -58,39 +60,30 @@ class PossibleMatch:
     rows: list[RosterRow]
 
 
-def match_people(roster: Roster, reach: Collection[UUID], today: date, *, lock: bool) -> None:
+def match_people(
+    roster: Roster, reach: Collection[UUID], today: date, comparison: Comparison | None, *, lock: bool
+) -> None:
     """Set `known` on each roster row to its stored person, matched by identity number or else by name and details.
 
     Doubtful rows get a question. Only people of the organisations in `reach` are matched by name.
     """
     rows = [row for row in roster.rows if not row.faulty]
-    names_without_number, names_with_new_number = _match_by_number(rows, lock=lock)
+    people_by_index = find_numbered_people([row.index for row in rows if row.index], lock=lock)
+    for row in rows:
+        row.known = people_by_index.get(row.index)
+    imported_as = recognize_rows(rows, comparison, lock=lock) if comparison else {}
+    unmatched = [row for row in rows if row.known is None and row.branch]
+    names_without_number = {row.values["name"] for row in unmatched if not row.index}
+    names_with_new_number = {row.values["name"] for row in unmatched if row.index}
     namesakes = find_named_people(names_without_number, names_with_new_number, lock=lock)
     # A row with a new identity number is in doubt only if a stored person or a row without a number has its name.
     doubtful_names = names_without_number | {person.columns["name"] for person in namesakes}
     reachable_namesakes = [person for person in namesakes if _is_within(person, reach, today)]
-    doubtful_rows = [row for row in rows if row.branch and row.values["name"] in doubtful_names]
-    _Matcher(roster, reachable_namesakes, today).match(doubtful_rows)
-
-
-def _match_by_number(rows: Sequence[RosterRow], *, lock: bool) -> tuple[set[str], set[str]]:
-    """Match roster `rows` to stored people by identity number, setting `row.known`.
-
-    Return two sets of names from the unmatched rows: those of rows without an identity number, and those of rows whose
-    number is not stored yet. Rows without a branch are ignored.
-    """
-    people_by_index = find_numbered_people([row.index for row in rows if row.index], lock=lock)
-    names_without_number = set()
-    names_with_new_number = set()
-    for row in rows:
-        row.known = people_by_index.get(row.index)
-        if row.known is not None or row.branch is None:
-            continue
-        if row.index:
-            names_with_new_number.add(row.values["name"])
-        else:
-            names_without_number.add(row.values["name"])
-    return names_without_number, names_with_new_number
+    matcher = _Matcher(roster, reachable_namesakes, today)
+    for row, people in imported_as.items():
+        doubtful_names.add(row.values["name"])
+        matcher.add_renamed(row, people)
+    matcher.match([row for row in rows if row.branch and row.values["name"] in doubtful_names])
 
 
 class _Matcher:
@@ -106,6 +99,12 @@ class _Matcher:
         for person in people:
             self._named[person.columns["name"]].append(person)
             self._placed[person.columns["name"], person.home_id].append(person)
+
+    def add_renamed(self, row: RosterRow, people: Iterable[KnownPerson]) -> None:
+        """Offer for `row` those `people` of its branch who had its name in the last import, and have another now."""
+        name, branch = place = _place(row)
+        renamed = (person for person in people if person.home_id == branch and person.columns["name"] != name)
+        self._placed[place] += [person for person in renamed if person not in self._placed[place]]
 
     def match(self, rows: Sequence[RosterRow]) -> None:
         """Match the `rows` that are certain, then apply the user's answers, and ask about the rest."""
@@ -165,7 +164,9 @@ class _Matcher:
         anywhere = dict.fromkeys([*here, *self._list_free(row, self._named[traits.name])])
         people = [person for person in anywhere if are_alike(traits, person.traits)]
         compared = traits._replace(born_on=None)
-        corrected = (person for person in here if not row.index or are_alike(compared, person.traits))
+        corrected = (
+            person for person in here if not row.index or are_alike(compared, person.traits._replace(name=traits.name))
+        )
         people += [person for person in corrected if person not in people]
         alike = [other for other in earlier[-MOST_COMPARED:] if are_alike(traits, other.traits)]
         return PossibleMatch(row, people, alike)

@@ -83,7 +83,10 @@ class _LineWriter:
         return self._build(Effect.ENDED, row, outcome, join_parts(self._explain_ending(row), _explain_hints(row)))
 
     def describe_unchanged(self, row: RosterRow) -> ResultLine:
-        if "ending" in row.values:
+        if row.keeps_correction:
+            outcome = gettext("Stays as registered")
+            ground = gettext("The correction in the register is kept.")
+        elif "ending" in row.values:
             outcome = gettext("Stays as registered") if row.known else gettext("Not entered")
             ground = join_parts(self._explain_ending(row), _explain_hints(row))
         else:

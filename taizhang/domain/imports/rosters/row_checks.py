@@ -58,6 +58,8 @@ class RosterRow:
     is_placed_by_title: bool = False  # True if no cell of the row names its branch.
     worded: tuple[str, ...] = ()  # The items whose cells have extra words beside the value.
     unused: tuple[str, ...] = ()  # The items whose values are not used, for example because an answer overruled them.
+    listed: dict[str, Any] = field(default_factory=dict)  # What the file itself says, for the next import's comparison.
+    keeps_correction: bool = False  # True if a stored value stays, because a person has corrected it.
     waits_for: str = ""  # The key of the open question about this row, if any.
     known: KnownPerson | None = None  # The stored person that the row was matched with.
     other_than: Sequence[KnownPerson | RosterRow] = ()  # Namesakes who, by the user's answer, are different people.

@@ -10,7 +10,7 @@ Other packages import the models from here, and their choices, querysets and hel
 from taizhang.domain.orgs.models.absence import PastAbsence
 from taizhang.domain.orgs.models.calendar import CalendarChange, CalendarDay
 from taizhang.domain.orgs.models.exemption_decision import ExemptionDecision
-from taizhang.domain.orgs.models.import_run import ImportRun, ImportUndo
+from taizhang.domain.orgs.models.import_run import ImportedRow, ImportRun, ImportUndo
 from taizhang.domain.orgs.models.merge import MergeUndo, PersonMerge
 from taizhang.domain.orgs.models.person import Exemption, Membership, Person, Post
 from taizhang.domain.orgs.models.placement import Group, Office, Organization, PlaceColumns, PlacedQuerySet, Placement
@@ -23,6 +23,7 @@ __all__ = [
     "Group",
     "ImportRun",
     "ImportUndo",
+    "ImportedRow",
     "Membership",
     "MergeUndo",
     "Office",

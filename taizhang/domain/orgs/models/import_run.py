@@ -1,4 +1,4 @@
-"""The models for an uploaded import file: its preview, its outcome and its undo data."""
+"""The models for an uploaded import file: its preview, its outcome, its undo data and the hashes of its values."""
 
 import re
 from datetime import datetime
@@ -101,3 +101,21 @@ class ImportUndo(BaseModel):
 
     def __str__(self) -> str:
         return str(self.run_id)
+
+
+class ImportedRow(BaseModel):
+    """Keyed hashes of the values that an import brought for one person, organisation or register entry.
+
+    A later import adds a row with only the values that differ. See `imports/comparison.py`.
+    """
+
+    run = models.ForeignKey(ImportRun, models.CASCADE, related_name="imported_rows")
+    subject_id = models.UUIDField(db_index=True)
+    identity = models.CharField(max_length=32, blank=True)  # A hash of the cells by which the row is recognised.
+    hashes = models.JSONField()  # Keyed by item.
+
+    class Meta:
+        indexes = [models.Index(fields=["identity"], name="imported_row_by_identity")]
+
+    def __str__(self) -> str:
+        return f"{self.run_id} {self.subject_id}"

@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
+from taizhang.domain.imports.comparison import BroughtRow
 from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entries, remove_entries
 from taizhang.domain.registers.actions.steps.takeover import (
@@ -23,6 +24,7 @@ from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.decisions.history import load_decisions
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.changes.continuation import FINISH, GONE, REMOVE, find_last_step
+from taizhang.domain.registers.imports.changes.corrected_cells import identify_row
 from taizhang.domain.registers.imports.changes.progress import list_log_inputs
 from taizhang.domain.registers.imports.files import read_entries
 from taizhang.domain.registers.imports.layouts import save_layout
@@ -66,7 +68,11 @@ def write_entries(plan: EntryPlan, by: Actor, step: Step) -> ImportSummary:
     for _key in changes:
         step()
     save_layout(plan, definition, [*changes, *_list_untouched_entries(plan)], by)
-    return ImportSummary({"register": register.code}, list(changes))
+    listed = changes | {change.entry.pk: change for change in plan.unchanged if change.entry}
+    brought = [
+        BroughtRow(key, change.brought, identify_row(definition, change.typed)) for key, change in listed.items()
+    ]
+    return ImportSummary({"register": register.code}, list(changes), brought)
 
 
 def _list_untouched_entries(plan: EntryPlan) -> list[UUID]:

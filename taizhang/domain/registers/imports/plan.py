@@ -30,7 +30,7 @@ from taizhang.domain.registers.imports.cells.keepers import Keepers
 from taizhang.domain.registers.imports.cells.owners import RowOwners, find_owners
 from taizhang.domain.registers.imports.cells.typed_rows import read_typed_rows
 from taizhang.domain.registers.imports.changes import continuation
-from taizhang.domain.registers.imports.changes.corrected_cells import CorrectedCells
+from taizhang.domain.registers.imports.changes.corrected_cells import CorrectedCells, recognize_entries
 from taizhang.domain.registers.imports.changes.earlier_lists import place_late_rows
 from taizhang.domain.registers.imports.changes.list_kinds import EARLIER, LIST, ask_list_kind
 from taizhang.domain.registers.imports.changes.matches import StoredEntries, load_entries, match_entries
@@ -71,6 +71,7 @@ class EntryChange:
     steps: Mapping[str, date]
     months: Sequence[MonthChange]
     keeps_correction: bool = False  # True if a cell of the row is ignored in favour of an edit made in the register.
+    brought: Values = field(default_factory=dict)  # What the file says, for the next import's comparison.
 
 
 @dataclass(frozen=True)
@@ -134,7 +135,7 @@ def plan_entries(reading: EntryReading, where: ImportScope, by: Actor, _lock: bo
     rows, faults = read_typed_rows(reading, definition, owners, rules)
     plan = EntryPlan(reading.add([*about_owners, *about_columns, *faults]), is_publisher, owners, rules)
     import_rules = find_import_rules(definition)
-    if by_procedure := import_rules.match_rows(definition, plan.reading, rows, owners.assumed, where, by=by):
+    if by_procedure := import_rules.match_rows(definition, plan.reading, rows, owners.assumed, where):
         plan, rows, matches = _adopt_matches(plan, definition, by_procedure, where)
     else:
         plan, rows, matches = _match_rows(plan, definition, rows, keepers, by)
@@ -192,6 +193,7 @@ def _match_rows(
     identities = {typed: identity for typed, identity in stored.identities.items() if typed not in skipped}
     stored = replace(stored, identities=identities)
     matches, unclear = match_entries(definition, stored)
+    matches |= recognize_entries(definition, list(identities), matches, reading.today)
     doubles = find_doubles(definition, stored, matches)
     rows = [typed for typed in identities if typed not in doubles]
     repeats = bool(skipped or doubles)
@@ -264,10 +266,10 @@ def _compare_rows(
     # Until the kind of list is known, the rows may turn out to be new, so nothing is asked about overwriting entries.
     matched = {} if LIST in open_questions else _filter_matches(matches, rows)
     emptied, findings = continuation.find_emptied(reading.answers, definition, matched, by)
+    corrected = CorrectedCells(definition, matched, reading.answers)
+    corrected.protect_steps()
     steps, faults = find_new_steps(definition, rows, matches, where, reading.today)
     months = find_new_months(rows, matches)
-    is_for_program = by.channel is not Channel.WEB
-    corrected = CorrectedCells(definition, list(matched.values()), reading.answers, is_for_program=is_for_program)
     required = _list_required_fields(definition, open_questions)
     changes = []
     for typed in rows:
@@ -276,10 +278,11 @@ def _compare_rows(
         values, value_faults = find_changes(typed, stored_values, definition, checked, is_export=reading.is_export)
         faults += value_faults
         changed_months = months.get(typed, ())
+        brought = corrected.list_brought(typed, values, emptied.get(typed, ()))
         if entry:
             empty_fields = []
             # A value that somebody corrected in the register is not simply overwritten by the file.
-            values = corrected.protect_values(entry, values)
+            values = corrected.protect_values(typed, entry, values)
             changed_months = list(corrected.protect_months(entry, changed_months))
         else:
             empty_fields = [field for field in required if not is_given(values, field.code)]
@@ -288,8 +291,8 @@ def _compare_rows(
             # This adds None for each field that the user agreed to clear.
             values = {**values, **restore_cells({}, emptied[typed])}
         if not value_faults and not empty_fields:
-            keeps_correction = entry in corrected.kept
-            changes.append(EntryChange(typed, entry, values, steps.get(typed, {}), changed_months, keeps_correction))
+            is_kept = entry in corrected.kept
+            changes.append(EntryChange(typed, entry, values, steps.get(typed, {}), changed_months, is_kept, brought))
     added, changed, unchanged = _classify_changes(changes, plan.by_procedure)
     reading = reading.add([*findings, *corrected.ask(), *faults])
     return replace(plan, reading=reading, added=added, changed=changed, unchanged=unchanged)

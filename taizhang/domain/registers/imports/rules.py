@@ -144,8 +144,6 @@ class ImportRules:
         rows: Sequence[TypedRow],
         unowned: Collection[EntryRow],
         where: ImportScope,
-        *,
-        by: Actor,
     ) -> RowPlan | None:
         """Decide which rows to import and which entries they match, or return None to match by the register's key.
 

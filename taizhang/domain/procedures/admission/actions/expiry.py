@@ -13,7 +13,7 @@ from taizhang.core.bulk import update_many
 from taizhang.core.language import in_site_language
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.merges.survivors import map_records
-from taizhang.domain.orgs.models import Person, PersonMerge
+from taizhang.domain.orgs.models import ImportedRow, Person, PersonMerge
 from taizhang.domain.procedures.admission.outcomes import find_expired
 from taizhang.domain.records.actions.evidence import delete_unused_files
 from taizhang.domain.records.models import Evidence
@@ -39,6 +39,7 @@ def clear_applicants(*, before: datetime, by: Actor) -> int:
         _clear_values(entry, by)
         _clear_rows(entry)
         deleted = [*_delete_files(entry), *(_delete_person(person_id) if person_id else ())]
+        ImportedRow.objects.filter(subject_id__in=[entry.pk, *deleted]).delete()
         note(Note(CLEAR, entry, by, subjects=deleted))
     return len(entries)
 

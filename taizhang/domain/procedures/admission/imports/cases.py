@@ -63,9 +63,9 @@ class Case:
 
 
 def ask_about_cases(
-    answers: Answers, key: str, text: str, options: Sequence[tuple[str, str]], names: Sequence[str], usual: str = ""
+    answers: Answers, key: str, text: str, options: Sequence[tuple[str, str]], names: Sequence[str]
 ) -> Iterator[Question]:
     """Yield one question about the applicants in `names`, unless there are none or `answers` has its answer."""
     if names and answers.get(key) not in dict(options):
         example = mask_numbers(name_some(list(names), MOST_NAMED))
-        yield Question(key, text % {"count": len(names)}, len(names), tuple(options), example=example, usual=usual)
+        yield Question(key, text % {"count": len(names)}, len(names), tuple(options), example=example)

@@ -17,16 +17,19 @@ from taizhang.domain.procedures.admission.person_fields import (
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PEOPLE
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.changes.corrected_cells import CorrectedCells
 from taizhang.domain.registers.values.written_texts import find_misfit, mask_values_for_output, select_cell, written_key
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.values import KnownDay
 
 
-def settle_details(definition: RegisterDefinition, case: Case, *, corrects_roster: bool) -> None:
+def settle_details(
+    definition: RegisterDefinition, case: Case, corrected: CorrectedCells, *, corrects_roster: bool
+) -> None:
     """Choose between the imported and the stored value of each personal detail, updating the row in place.
 
     The imported value is used if the detail is new, or if it corrects an applicant's. A member's stored details are
-    replaced only if `corrects_roster` is true.
+    replaced only if `corrects_roster` is true. A detail that was corrected since the last list brought it stays.
     """
     values = case.typed.values
     stored = case.entry.values if case.entry else {}
@@ -35,7 +38,12 @@ def settle_details(definition: RegisterDefinition, case: Case, *, corrects_roste
     if not case.person:
         return
     for name, field in person_fields.items():
-        if name != "name" and values.get(field.code) not in (None, stored.get(field.code)):
+        if name == "name" or values.get(field.code) in (None, stored.get(field.code)):
+            continue
+        if case.entry and corrected.repeats_value(case.entry, values, field.code):
+            case.typed.unstored.append(field.code)
+            _keep_stored(case, field.code)
+        else:
             with suppress(Refused):  # An invalid value is refused later, when it is stored.
                 details = read_details(definition, values, [name])
                 _compare(case, case.person, name, details, corrects_roster=corrects_roster)

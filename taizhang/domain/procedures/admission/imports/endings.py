@@ -60,13 +60,13 @@ class LeftOutApplications:
         """
         return [] if GONE in self._answers and ENDED not in self._answers else list(self._rows)
 
-    def ask(self, *, is_for_program: bool) -> Iterator[Question]:
+    def ask(self) -> Iterator[Question]:
         """Yield one question that asks whether the applications with left-out rows have ended."""
         text = gettext("The rows of %(count)s people are left out, but their cases are open. Have these ended?")
         options = [(code, gettext("Yes: %(step)s") % {"step": label}) for code, label in self._steps.items()]
         options += [(REMOVE, gettext("Remove them from the register")), (KEEP, gettext("Keep them"))]
         names = [entry.name for entry in self._applicants]
-        return ask_about_cases(self._answers, ENDED, text, options, names, usual=KEEP if is_for_program else "")
+        return ask_about_cases(self._answers, ENDED, text, options, names)
 
     def write(self, by: Actor) -> None:
         """End or remove the applications with left-out rows, as the user answered. The day of ending is unknown."""

@@ -6,8 +6,7 @@ user's answer or asks (`_settle`). A row without namesakes may be an applicant w
 (`_list_renamed`).
 
 A sign is one piece of evidence, such as the same branch, date of birth or day of a step. A keeper is the branch that
-owns an entry. `reach` is what the user may manage, and `is_for_program` means that the import does not come from a web
-page.
+owns an entry. `reach` is what the user may manage.
 
 For example, a row has the name of an open application in its own branch. The branch is one sign, and a second is that
 such an application is expected in the list, so the match is certain. If the dates of birth differ, the user is asked
@@ -29,6 +28,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
 from taizhang.core.statements import bind_keys
+from taizhang.domain.imports.comparison import find_subjects
 from taizhang.domain.orgs.known_entries import build_other_name_refusal
 from taizhang.domain.orgs.merges.likeness import KNOWN_SEXES, find_namesakes
 from taizhang.domain.orgs.models import Person
@@ -40,6 +40,7 @@ from taizhang.domain.procedures.admission.milestones import list_milestones, lis
 from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, read_details
 from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.changes.corrected_cells import identify_row
 from taizhang.domain.registers.imports.changes.progress import Reach
 from taizhang.domain.registers.imports.rows import NEW, EntryReading, Finding
 from taizhang.domain.registers.models import Entry, EntryMove, StepTaken
@@ -86,13 +87,7 @@ class PeopleMatcher:
     """A matcher that finds the stored person and entry for each imported `Case`, in a fixed number of queries."""
 
     def __init__(
-        self,
-        reading: EntryReading,
-        definition: RegisterDefinition,
-        cases: Sequence[Case],
-        reach: Reach,
-        *,
-        is_for_program: bool,
+        self, reading: EntryReading, definition: RegisterDefinition, cases: Sequence[Case], reach: Reach
     ) -> None:
         self._reading = reading
         self._definition = definition
@@ -102,7 +97,6 @@ class PeopleMatcher:
         self._approval = list_milestones(definition)[0].approval
         self._named = _load_candidates(definition, cases, reading.today)
         self._unlisted = _load_unlisted(definition, cases, reading.today)
-        self._is_for_program = is_for_program
         candidates = chain(*self._named.values(), *self._unlisted.values())
         keys = bind_keys({candidate.key for candidate in candidates if candidate.entry})
         # These are the days of each entry's recorded steps, with None for an unknown day.
@@ -296,31 +290,33 @@ class PeopleMatcher:
     ) -> Question:
         """Build the question of which unmatched stored applicant in `free` the imported row `case` describes.
 
-        The row is not imported until the question is answered. An API client need not answer if no candidate has the
-        row's name.
+        The row is not imported until the question is answered.
         """
-        if has_namesake:
-            self.unsettled[case] = key
-            return _ask(key, case, {value: _describe(other, branches) for value, other in free.items()})
-        # The candidates have other names. An API client need not answer, and then gets a new person.
-        if self._is_for_program:
-            return _ask_renamed(key, case, free, NEW)
         self.unsettled[case] = key
-        return _ask_renamed(key, case, free, "")
+        if has_namesake:
+            return _ask(key, case, {value: _describe(other, branches) for value, other in free.items()})
+        return _ask_renamed(key, case, free)
 
 
 def _load_candidates(definition: RegisterDefinition, cases: Sequence[Case], on: date) -> Mapping[str, list[Candidate]]:
-    """Load the stored applications, and the people without one, that have the names of `cases`, keyed by name."""
+    """Load the stored applications, and the people without one, that have the names of `cases`, keyed by name.
+
+    An application also counts under the name that the last list had for it.
+    """
+    identities = {identify_row(definition, case.typed): case.name for case in cases}
+    listed_as = {key: identities[identity] for identity, keys in find_subjects(identities).items() for key in keys}
     names = {case.name for case in cases}
     namesakes = list(find_namesakes(names).values_list("pk", flat=True))
     standing = Entry.objects.of(definition.code).active().prefetch_related("register").order_by("year", "serial")
-    entries = list(standing.filter(Q(name__in=names) | Q(person=None) | Q(person__in=bind_keys(namesakes))))
+    is_named = Q(name__in=names) | Q(person__in=bind_keys(namesakes)) | Q(pk__in=bind_keys(listed_as))
+    entries = list(standing.filter(is_named | Q(person=None)))
     people = _load_people([*namesakes, *(entry.person_id for entry in entries if entry.person_id)], cases, on)
     named = defaultdict[str, list[Candidate]](list)
     without_case = dict(people)
     for entry in entries:
         known = people.get(entry.person_id) if entry.person_id else None
-        for name in {normal_name(entry.name), *([known.person.name] if known else [])}:
+        own = normal_name(entry.name)
+        for name in {own, known.person.name if known else own, listed_as.get(entry.pk, own)}:
             named[name].append(Candidate(entry.pk, entry.organization_id, known, entry))
         if known:
             without_case.pop(known.person.pk, None)
@@ -385,7 +381,7 @@ def _describe(other: Candidate, branches: Mapping[UUID, str]) -> str:
     return gettext("The same person: %(details)s") % {"details": " · ".join(str(part) for part in parts if part)}
 
 
-def _ask_renamed(key: str, case: Case, free: Mapping[str, Candidate], usual: str) -> Question:
+def _ask_renamed(key: str, case: Case, free: Mapping[str, Candidate]) -> Question:
     """Build the question whether `case` is one of the `free` candidates under a corrected name."""
     row = case.typed.row
     text = gettext("%(name)s in row %(row)s resembles somebody whom this file lacks. Was the name corrected?")
@@ -393,7 +389,7 @@ def _ask_renamed(key: str, case: Case, free: Mapping[str, Candidate], usual: str
     options = [(value, same % {"name": other.entry.name}) for value, other in free.items() if other.entry]
     options += [(NEW, gettext("Another person")), (SKIP, gettext("Leave this row out"))]
     asked = text % {"name": case.name, "row": row.number}
-    return Question(key, asked, 1, tuple(options), example=row.label, usual=usual)
+    return Question(key, asked, 1, tuple(options), example=row.label)
 
 
 def _ask(key: str, case: Case, candidate_labels: Mapping[str, str]) -> Question:

@@ -19,7 +19,7 @@ from uuid import UUID
 
 from django.utils.translation import gettext
 
-from taizhang.core.actor import Actor, Channel
+from taizhang.core.actor import Actor
 from taizhang.core.doubts import report_doubts
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
@@ -52,6 +52,7 @@ from taizhang.domain.procedures.roster.actions.handovers import pass_entry
 from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.calculation.states import load_working_days
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.changes.corrected_cells import CorrectedCells
 from taizhang.domain.registers.imports.changes.progress import Reach
 from taizhang.domain.registers.imports.rows import ORGANIZATION, EntryReading, EntryRow, Finding, TypedRow
 from taizhang.domain.registers.imports.rules import RowPlan
@@ -126,13 +127,11 @@ class CasePlanner:
         definition: RegisterDefinition,
         unowned: Collection[EntryRow],
         reach: Reach,
-        by: Actor,
     ) -> None:
         self._reading = reading
         self._definition = definition
         self._unowned = unowned
         self._reach = reach
-        self._is_for_program = by.channel is not Channel.WEB
         self._others: dict[Case, str] = {}
         self._asked: dict[Case, str] = {}
         self._findings: list[Finding] = []
@@ -140,13 +139,11 @@ class CasePlanner:
     def plan(self, rows: Sequence[TypedRow]) -> CasePlan:
         """Return the `CasePlan` for `rows`, completing their steps and values in place."""
         all_cases = self._read_cases(rows)
-        matcher = PeopleMatcher(
-            self._reading, self._definition, all_cases, self._reach, is_for_program=self._is_for_program
-        )
+        matcher = PeopleMatcher(self._reading, self._definition, all_cases, self._reach)
         cases = self._match(matcher, all_cases)
 
         answers = self._reading.answers
-        self._findings += settle_proposals(self._definition, answers, cases, is_for_program=self._is_for_program)
+        self._findings += settle_proposals(self._definition, answers, cases)
         self._findings += settle_later_days(answers, list(dict.fromkeys([*all_cases, *self._others])))
         moved = self._decide_branches(cases, matcher.former_keepers)
         enrolments = self._compare(cases)
@@ -168,7 +165,7 @@ class CasePlanner:
     ) -> CasePlan:
         """Ask about the open applications whose rows were left out, and assemble the plan for importing `cases`."""
         endings = LeftOutApplications(self._reading, self._definition, self._reach, list(matches.values()))
-        self._findings += endings.ask(is_for_program=self._is_for_program)
+        self._findings += endings.ask()
         return CasePlan(
             definition=self._definition,
             cases={case.typed: case for case in cases},
@@ -193,7 +190,7 @@ class CasePlanner:
         left_out = find_left_out_elsewhere(self._definition, self._reading.tables, cases)
         self._others |= dict.fromkeys(left_out, DROPPED)
         cases = [case for case in cases if case not in left_out]
-        self._findings += ask_about_columns(self._reading, self._definition, cases, is_for_program=self._is_for_program)
+        self._findings += ask_about_columns(self._reading, self._definition, cases)
         about_words, waiting = settle_stages(self._reading, self._definition, cases)
         self._findings += about_words
         self._asked |= waiting
@@ -272,8 +269,11 @@ class CasePlanner:
         comparison = RosterComparison(
             self._definition, self._reading.answers, lambda case, code: self._reach.reviews(steps[code], case.keeper_id)
         )
+        matches = {case.typed: case.entry for case in cases if case.entry}
+        corrected = CorrectedCells(self._definition, matches, self._reading.answers)
         for case in cases:
-            settle_details(self._definition, case, corrects_roster=answer == CORRECT)
+            _drop_outdated_steps(case, corrected)
+            settle_details(self._definition, case, corrected, corrects_roster=answer == CORRECT)
             if not self._reading.is_export:
                 drop_masked_numbers(case)
             _stop_closed(case)
@@ -313,9 +313,8 @@ class CasePlanner:
         elif not is_unsettled:  # The answer to another question may still give these people a stage.
             text = gettext("%(count)s people have neither a day nor a stage in this list. Have they applied?")
             options = ((KEEP, gettext("Yes, import them")), (SKIP, gettext("Leave these rows out")))
-            usual = KEEP if self._is_for_program else ""
             names = [case.name for case in empty]
-            self._findings += ask_about_cases(self._reading.answers, NO_STAGE, text, options, names, usual)
+            self._findings += ask_about_cases(self._reading.answers, NO_STAGE, text, options, names)
 
     def _write_steps(self, cases: Sequence[Case]) -> None:
         """Warn of unusual dates, and copy each case's final steps to its row as dated or undated steps."""
@@ -331,6 +330,14 @@ class CasePlanner:
             if undated := case.steps.keys() - {*case.typed.steps, *case.taken}:
                 passed = {step.code for step in list_implied_steps(self._definition, case.taken)}
                 case.typed.undated.update(undated - passed)
+
+
+def _drop_outdated_steps(case: Case, corrected: CorrectedCells) -> None:
+    """Drop the steps that the last list brought too, and that somebody has since redated or undone."""
+    outdated = corrected.list_outdated_steps(case.entry, case.steps, case.taken) if case.entry else []
+    case.drop_steps(outdated)
+    if case.stage in outdated:
+        case.stage = ""
 
 
 def _stop_closed(case: Case) -> None:

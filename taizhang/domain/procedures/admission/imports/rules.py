@@ -6,7 +6,6 @@ from datetime import date
 
 from django.utils.translation import gettext
 
-from taizhang.core.actor import Actor
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.procedures.admission.imports import vocabulary
 from taizhang.domain.procedures.admission.imports.cells import settle_case_days
@@ -119,11 +118,9 @@ class ApplicantImportRules(AdmissionImportRules):
         rows: Sequence[TypedRow],
         unowned: Collection[EntryRow],
         where: ImportScope,
-        *,
-        by: Actor,
     ) -> CasePlan:
         """Match the imported `rows` to stored people, and return the import plan.
 
         The register's key field is not enough for this, because different people can have the same name.
         """
-        return CasePlanner(reading, definition, unowned, Reach(where, reading.today), by).plan(rows)
+        return CasePlanner(reading, definition, unowned, Reach(where, reading.today)).plan(rows)

@@ -1,6 +1,5 @@
 """Ask the user to confirm applicants' stages that come only from a title, note, group heading or sheet name."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
@@ -9,21 +8,16 @@ from django.utils.translation import gettext
 from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.procedures.admission.imports.cases import MOST_NAMED, Case
-from taizhang.domain.procedures.admission.imports.vocabulary import get_words, list_step_words
+from taizhang.domain.procedures.admission.imports.vocabulary import list_step_words
 from taizhang.domain.procedures.admission.milestones import list_reached
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.kernel.identity import mask_numbers
-from taizhang.kernel.tables.cells import filled, shown_text
 from taizhang.kernel.tables.corrections import NO, YES
-from taizhang.kernel.tables.table import Table
-from taizhang.kernel.tables.vocabulary import plain_word
 
 # The key of the question. After the answer EACH, each title gets its own key: this one, a colon and the title.
 TITLED = "titled"
 EACH = "each"
 LONGEST_LINE = 40  # The most characters of a title that a question quotes.
-LONGEST_LIST_WORD = 3  # This fits 名单 and 花名册, but not 推荐人选名单.
-BRACKETS = re.compile(r"\(.*?\)")
 
 
 def shorten_line(line: str) -> str:
@@ -37,31 +31,19 @@ def find_answer(answers: Answers, line: str) -> str:
     return next((answer for answer in given if answer in (YES, NO)), "")
 
 
-def settle_proposals(
-    definition: RegisterDefinition, answers: Answers, cases: Sequence[Case], *, is_for_program: bool
-) -> list[Question]:
-    """Remove from `cases` the admission stages that only a title suggests, and return questions about them.
-
-    An API client (`is_for_program`) need not answer if all titles are plain names of lists, such as 入党积极分子名单.
-    The stages are then kept.
-    """
+def settle_proposals(definition: RegisterDefinition, answers: Answers, cases: Sequence[Case]) -> list[Question]:
+    """Remove from `cases` the admission stages that only a title suggests, and return questions about them."""
     unanswered = _group_unanswered(definition, answers, cases)
     if not unanswered:
         return []
     words = list_step_words(definition, "stages")
-    trusts_titles = is_for_program and all(
-        _names_list(line, words[code]) and not _is_group_heading(line, group[0].typed.row.table)
-        for (line, code), group in unanswered.items()
-    )
-    if not trusts_titles:
-        for (_line, code), group in unanswered.items():
-            for case in group:
-                _withdraw(case, code)
-    default_answer = YES if trusts_titles else ""
+    for (_line, code), group in unanswered.items():
+        for case in group:
+            _withdraw(case, code)
     groups = {(shorten_line(line), words[code][0]): group for (line, code), group in unanswered.items()}
     if answers.get(TITLED) == EACH:
-        return [_ask(f"{TITLED}:{claim[0]}", {claim: group}, default_answer) for claim, group in groups.items()]
-    return [_ask(TITLED, groups, default_answer)]
+        return [_ask(f"{TITLED}:{claim[0]}", {claim: group}) for claim, group in groups.items()]
+    return [_ask(TITLED, groups)]
 
 
 def _group_unanswered(
@@ -101,28 +83,7 @@ def _withdraw(case: Case, code: str) -> None:
         case.stage = ""
 
 
-def _names_list(line: str, words: Sequence[str]) -> bool:
-    """Check whether the title `line` ends with one of the stage names `words` and a short word for "list".
-
-    A title that speaks of a decision does not count.
-    """
-    plain = BRACKETS.sub("", plain_word(line))
-    word = max((word for word in words if word in plain), key=len, default="")
-    before, _word, after = plain.rpartition(word) if word else ("", "", plain)
-    is_decision = before.endswith(tuple(filter(None, get_words("verbs"))))
-    return bool(word) and len(after) <= LONGEST_LIST_WORD and not is_decision
-
-
-def _is_group_heading(line: str, table: Table) -> bool:
-    """Check whether the title `line` stands above only some of the columns of `table`."""
-    for row in table.original.rows[table.rows.start : table.head.first]:
-        texts = {plain_word(shown_text(cell)) for _column, cell in filled(row)}
-        if plain_word(line) in texts and len(texts) > 1:
-            return True
-    return False
-
-
-def _ask(key: str, groups: dict[tuple[str, str], list[Case]], usual: str) -> Question:
+def _ask(key: str, groups: dict[tuple[str, str], list[Case]]) -> Question:
     claim = gettext("by “%(line)s”, %(count)s people are %(stage)s")
     claims = [claim % {"line": line, "count": len(group), "stage": stage} for (line, stage), group in groups.items()]
     text = gettext("No cell of their own rows says so, but %(claims)s. Is that true?")
@@ -131,4 +92,4 @@ def _ask(key: str, groups: dict[tuple[str, str], list[Case]], usual: str) -> Que
         options.append((EACH, gettext("Decide for each title")))
     names = [case.name for group in groups.values() for case in group]
     question_text = text % {"claims": gettext(", ").join(claims)}
-    return Question(key, question_text, len(names), tuple(options), example=name_some(names, MOST_NAMED), usual=usual)
+    return Question(key, question_text, len(names), tuple(options), example=name_some(names, MOST_NAMED))

@@ -38,7 +38,7 @@ LEAST_LIKENESS = 0.5  # A single word that occurs in the names of more than two 
 
 
 def ask_about_columns(
-    reading: EntryReading, definition: RegisterDefinition, cases: Sequence[Case], *, is_for_program: bool
+    reading: EntryReading, definition: RegisterDefinition, cases: Sequence[Case]
 ) -> Iterator[Question]:
     """Yield a question for each unrecognised column that seems to hold stages, or the days of a step.
 
@@ -66,7 +66,6 @@ def ask_about_columns(
                 (*options, (LEFT_OUT, gettext("Do not store this column"))),
                 file=table_cases[0].typed.row.label,
                 example=name_some(list(examples)),
-                usual=LEFT_OUT if is_for_program else "",
             )
 
 

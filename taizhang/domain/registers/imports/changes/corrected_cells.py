@@ -1,128 +1,204 @@
-"""Find the cells of an imported file that would undo a manual correction made in the register."""
+"""Keep what people have corrected in a register from being undone by a file, using the engine's `Comparison`.
+
+The items of an entry are its fields, the days of its steps, and the fields of its monthly log rows.
+"""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, datetime
-from typing import NamedTuple
+from datetime import date
 from uuid import UUID
 
-from django.utils.translation import gettext
-
 from taizhang.core.import_questions import Answers, Question
-from taizhang.domain.orgs.models import ImportRun
-from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.core.statements import bind_keys
+from taizhang.domain.imports.comparison import Comparison, Edit, find_subjects
+from taizhang.domain.imports.results import join_parts
+from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.changes.continuation import KEEP
-from taizhang.domain.registers.imports.changes.progress import MonthChange
-from taizhang.domain.registers.imports.rows import NAMED, Values
-from taizhang.domain.registers.models import Correction, Entry, LogRow
-from taizhang.domain.registers.values.written_texts import apply_changes, drop_cells, field_code, is_same, restore_cells
-from taizhang.kernel.identity import mask_numbers
+from taizhang.domain.registers.imports.changes.matches import IS_PAST, read_key
+from taizhang.domain.registers.imports.changes.progress import MonthChange, is_blank_month
+from taizhang.domain.registers.imports.rows import STEP, Matches, TypedRow, Values
+from taizhang.domain.registers.imports.tables.columns import is_running_number
+from taizhang.domain.registers.models import Correction, Entry, LogRow, StepTaken
+from taizhang.domain.registers.values.written_texts import (
+    apply_changes,
+    drop_cells,
+    field_code,
+    find_content,
+    has_no_figure,
+    is_same,
+    restore_cells,
+)
 
-CORRECTED = "corrected"
-REPLACE = "replace"
-
-
-class Edit(NamedTuple):
-    """A past change to an entry or monthly log row: its time, the values before it, and the changed fields."""
-
-    at: datetime
-    before: Values
-    fields: Collection[str]
+Days = Mapping[str, date | None]  # Keyed by the code of a step. None stands for an unknown day.
 
 
 class CorrectedCells:
-    """A detector of imported cells that would undo manual edits of the given entries.
+    """A filter that takes out of imported rows the cells that must not replace those of their matched entries."""
 
-    By default, an import from the web page keeps such edits, and an import by an API client overwrites them.
-    """
-
-    def __init__(
-        self, definition: RegisterDefinition, entries: Collection[Entry], answers: Answers, *, is_for_program: bool
-    ) -> None:
+    def __init__(self, definition: RegisterDefinition, matches: Matches, answers: Answers) -> None:
         self._definition = definition
-        self._answer = answers.get(CORRECTED, "")
-        self._usual = REPLACE if is_for_program else KEEP
-        self._of_entries = _load_corrections(entries)
-        self._of_months = _load_month_edits(entries) if definition.logs else {}
-        self._import_moments = _load_import_moments() if self._of_entries or self._of_months else set()
-        self._cells: list[tuple[Entry, str]] = []  # Each entry with the label of the affected field or month.
-        self.kept: set[Entry] = set()  # The entries in which a manual edit is kept, although the file differs.
+        self._matches = matches
+        # A field that gets another type starts afresh, because its values are stored in another form.
+        self._items = {code: f"{code}:{field.type}" for code, field in definition.typed_fields.items()}
+        self._comparison = Comparison(answers)
+        self._comparison.load({entry.pk for entry in matches.values()}, self._read_history())
+        self.kept: set[Entry] = set()  # The entries in which a correction is kept, although the file differs.
 
-    def protect_values(self, entry: Entry, changes: Values) -> Values:
-        """Return an entry's `changes` without those that would undo a manual edit, if such edits are to be kept."""
-        codes = self._list_undoing(self._of_entries.get(entry.pk, ()), changes, entry.values)
-        self._cells += [(entry, self._definition.fields[code].label.zh) for code in codes]
-        return drop_cells(changes, codes) if self._keeps(entry, codes) else changes
+    def list_brought(self, typed: TypedRow, changes: Values, emptied: Collection[str]) -> dict[str, object]:
+        """Return what the row `typed` brings, by item.
+
+        `changes` are its values that differ from the stored ones, and `emptied` the fields that it clears.
+        """
+        values = apply_changes(typed.values, changes)
+        # A procedure may have put the stored values in place of empty or rejected cells.
+        stated = (code for code in _list_codes(values) if code in typed.row.cells and code not in typed.unstored)
+        codes = (*stated, *_list_codes(changes), *emptied)
+        brought = {self._items[code]: _read(values, code) for code in codes if code in self._items}
+        brought |= {f"{STEP}{code}": _spell_day(day) for code, day in _list_days(typed).items()}
+        for (log, first), cells in typed.months.items():
+            if not is_blank_month(cells):
+                brought |= {_name_month(log, first, code): _read(cells, code) for code in _list_codes(cells)}
+        return brought
+
+    def repeats_value(self, entry: Entry, values: Values, code: str) -> bool:
+        """Check whether the last import brought for `entry` the same content in the field `code` as `values` has."""
+        return self._comparison.was_brought(entry.pk, self._items[code], _read(values, code))
+
+    def list_outdated_steps(self, entry: Entry, listed: Days, taken: Days) -> list[str]:
+        """List the `listed` steps that the last import brought too, and that were since redated or undone."""
+        differing = (code for code, day in listed.items() if code not in taken or day not in (None, taken[code]))
+        was_brought = self._comparison.was_brought
+        return [code for code in differing if was_brought(entry.pk, f"{STEP}{code}", _spell_day(listed[code]))]
+
+    def protect_steps(self) -> None:
+        """Remove the outdated steps from all matched rows, except those that a procedure vouches for."""
+        matches = {typed: entry for typed, entry in self._matches.items() if typed.steps or typed.undated}
+        taken = _load_steps([entry.pk for entry in matches.values()])
+        for typed, entry in matches.items():
+            for code in self.list_outdated_steps(entry, _list_days(typed), taken[entry.pk]):
+                if code not in typed.vouched:
+                    typed.steps.pop(code, None)
+                    typed.undated.discard(code)
+                    typed.unstored.append(f"{STEP}{code}")
+                    self.kept.add(entry)
+
+    def protect_values(self, typed: TypedRow, entry: Entry, changes: Values) -> Values:
+        """Return the `changes` of the row `typed` without the values for which those of `entry` stay."""
+        kept = []
+        for code in _list_changed(changes, entry.values):
+            title = self._definition.fields[code].label.zh
+            if self._keeps(entry, self._items[code], _read(changes, code), _read(entry.values, code), title):
+                kept.append(code)
+        typed.unstored.extend(kept)
+        return drop_cells(changes, kept)
 
     def protect_months(self, entry: Entry, months: Sequence[MonthChange]) -> Iterator[MonthChange]:
-        """Yield an entry's monthly log changes without the values that would undo a manual edit that is to be kept."""
+        """Yield an entry's monthly log changes without the values for which the stored ones stay."""
         for month in months:
-            edits = self._of_months.get((entry.pk, month.log, month.first), ())
-            codes = self._list_undoing(edits, month.values, month.before)
-            self._cells += [(entry, f"{month.first:%Y-%m}")] * len(codes)
-            if not self._keeps(entry, codes):
-                yield month
-            elif (values := apply_changes(month.values, restore_cells(month.before, codes))) != month.before:
+            kept = []
+            for code in _list_changed(month.values, month.before):
+                item = _name_month(month.log, month.first, code)
+                title = f"{month.first:%Y-%m}"
+                if self._keeps(entry, item, _read(month.values, code), _read(month.before, code), title):
+                    kept.append(code)
+            if (values := apply_changes(month.values, restore_cells(month.before, kept))) != month.before:
                 yield replace(month, values=values)
 
     def ask(self) -> Iterator[Question]:
-        """Yield one question about all cells found so far that would undo manual edits, unless it is answered."""
-        options = {KEEP: gettext("Keep the corrections"), REPLACE: gettext("Use the values of the file")}
-        if self._cells and self._answer not in options:
-            count = len(self._cells)
-            text = gettext("%(count)s cells still have a value that was corrected in the register. Which should count?")
-            example = mask_numbers("；".join(f"{entry.name} · {label}" for entry, label in self._cells[:NAMED]))
-            rows = len({entry for entry, _label in self._cells})
-            answers = tuple(options.items())
-            yield Question(CORRECTED, text % {"count": count}, rows, answers, example=example, usual=self._usual)
+        """Yield one question about all cells that both the file and a person have changed, unless it is answered."""
+        return self._comparison.ask()
 
-    def _keeps(self, entry: Entry, codes: Sequence[str]) -> bool:
-        is_kept = bool(codes) and (self._answer or self._usual) == KEEP
+    def _keeps(self, entry: Entry, item: str, listed: object, stored: object, title: str) -> bool:
+        label = join_parts(entry.name, title)
+        is_kept = self._comparison.keeps(entry.pk, item, listed=listed, stored=stored, label=label)
         if is_kept:
             self.kept.add(entry)
         return is_kept
 
-    def _list_undoing(self, edits: Sequence[Edit], values: Values, stored: Values) -> list[str]:
-        changed = (code for code in dict.fromkeys(map(field_code, values)) if not is_same(values, stored, code))
-        return [code for code in changed if self._was_replaced_by_hand(edits, values, code)]
-
-    def _was_replaced_by_hand(self, edits: Sequence[Edit], values: Values, code: str) -> bool:
-        """Return whether importing `values` would restore a value of the field `code` that a user has replaced.
-
-        Only manual edits since an import last changed the field count. `edits` must be ordered newest first.
-        """
-        for edit in (edit for edit in edits if code in edit.fields):
-            if edit.at in self._import_moments:
-                return False
-            if is_same(values, edit.before, code):
-                return True
-        return False
+    def _read_history(self) -> Iterator[Edit]:
+        """Yield who has entered and corrected the values of the matched entries."""
+        for entry in self._matches.values():
+            if entry.added_by_person_id:
+                yield Edit(entry.pk, self._items.values(), entry.added_at, entry.added_by_name, is_creation=True)
+        corrections = Correction.objects.filter(entry__in=bind_keys([entry.pk for entry in self._matches.values()]))
+        for key, codes, at, by_name, reason in corrections.values_list("entry", "fields", "at", "by_name", "reason"):
+            yield Edit(key, [self._items[code] for code in codes if code in self._items], at, by_name, reason)
+        yield from _read_month_history([entry.pk for typed, entry in self._matches.items() if typed.months])
 
 
-def _load_import_moments() -> set[datetime]:
-    """Return the timestamps of all applied register imports.
-
-    Every change made by an import bears that import's timestamp.
-    """
-    runs = ImportRun.objects.filter(kind="register", state=ImportState.APPLIED)
-    return set(filter(None, runs.values_list("ended_at", flat=True)))
+def identify_row(definition: RegisterDefinition, typed: TypedRow) -> str:
+    """Return the text by which a later import recognises the row `typed`: its key or, in a journal, all its values."""
+    key = read_key(typed.values, _list_identifying_fields(definition, typed))
+    return "\n".join((definition.code, str(typed.place.organization.pk), *key))
 
 
-def _load_corrections(entries: Collection[Entry]) -> Mapping[UUID, Sequence[Edit]]:
-    corrections = Correction.objects.filter(entry__in=entries).order_by("-at", "-id")
-    edits = defaultdict[UUID, list[Edit]](list)
-    for key, at, before, fields in corrections.values_list("entry_id", "at", "before", "fields"):
-        edits[key].append(Edit(at, before, fields))
-    return edits
+def recognize_entries(definition: RegisterDefinition, rows: Sequence[TypedRow], matches: Matches, on: date) -> Matches:
+    """Match the rows that `matches` lacks to the entries that had them in the last import, and were corrected since."""
+    identities = {typed: identify_row(definition, typed) for typed in rows if typed not in matches}
+    subjects = find_subjects(set(identities.values()))
+    keys = {key for found in subjects.values() for key in found} - {entry.pk for entry in matches.values()}
+    entries = Entry.objects.of(definition.code).active().filter(pk__in=bind_keys(keys))
+    entries = entries.annotate(**{IS_PAST: is_past_matter(definition, on)}).filter(**{IS_PAST: False})
+    free = {entry.pk: entry for entry in entries.prefetch_related("register")} if keys else {}
+    recognized = Matches()
+    for typed, identity in identities.items():
+        candidates = (free[key] for key in subjects.get(identity, ()) if key in free)
+        if entry := next((entry for entry in candidates if _has_other_key(definition, typed, entry)), None):
+            recognized[typed] = free.pop(entry.pk)
+    return recognized
 
 
-def _load_month_edits(entries: Collection[Entry]) -> Mapping[tuple[UUID, str, date], Sequence[Edit]]:
-    rows = LogRow.objects.filter(entry__in=entries, replaces__isnull=False, confirmed=True, removes=False)
-    columns = rows.order_by("-at", "-id").values_list("entry_id", "log", "on", "at", "replaces__values", "values")
-    edits = defaultdict[tuple[UUID, str, date], list[Edit]](list)
-    for key, log, first, at, before, after in columns:
-        changed = {code for code in map(field_code, {*before, *after}) if not is_same(before, after, code)}
-        edits[key, log, first].append(Edit(at, before, changed))
-    return edits
+def _list_identifying_fields(definition: RegisterDefinition, typed: TypedRow) -> Sequence[str]:
+    if definition.keys:
+        return definition.keys
+    fields = (field for field in definition.typed_fields.values() if not is_running_number(field.label.zh))
+    return [field.code for field in fields if find_content(typed.values, field.code) is not None]
+
+
+def _has_other_key(definition: RegisterDefinition, typed: TypedRow, entry: Entry) -> bool:
+    """Check whether `entry` is still of the row's organisation, but no longer has the values that identify the row."""
+    codes = _list_identifying_fields(definition, typed)
+    is_here = entry.organization_id == typed.place.organization.pk
+    return is_here and read_key(entry.values, codes) != read_key(typed.values, codes)
+
+
+def _list_codes(values: Iterable[str]) -> list[str]:
+    return list(dict.fromkeys(map(field_code, values)))
+
+
+def _list_changed(values: Values, stored: Values) -> list[str]:
+    return [code for code in _list_codes(values) if not is_same(values, stored, code)]
+
+
+def _read(values: Values, code: str) -> object:
+    """Return the content of the field `code` for comparing. A dash differs from the zero that is stored for it."""
+    return "-" if has_no_figure(values, code) else find_content(values, code)
+
+
+def _list_days(typed: TypedRow) -> Days:
+    return {**dict.fromkeys(typed.undated), **typed.steps}
+
+
+def _spell_day(day: date | None) -> str:
+    return f"{day:%Y-%m-%d}" if day else "unknown"
+
+
+def _name_month(log: str, first: date, code: str) -> str:
+    return f"{log}:{first:%Y-%m}:{code}"
+
+
+def _load_steps(entries: Collection[UUID]) -> defaultdict[UUID, dict[str, date | None]]:
+    steps = StepTaken.objects.active().filter(entry__in=bind_keys(entries))
+    taken = defaultdict[UUID, dict[str, date | None]](dict)
+    for key, step, on in steps.values_list("entry", "step", "on"):
+        taken[key][step] = on
+    return taken
+
+
+def _read_month_history(entries: Collection[UUID]) -> Iterator[Edit]:
+    rows = LogRow.objects.filter(entry__in=bind_keys(entries), confirmed=True, removes=False).order_by("at", "id")
+    columns = ("entry", "log", "on", "at", "by_name", "reason", "replaces__values", "values")
+    for key, log, first, at, by_name, reason, before, after in rows.values_list(*columns):
+        changed = (code for code in _list_codes([*(before or ()), *after]) if not is_same(before or {}, after, code))
+        yield Edit(key, [_name_month(log, first, code) for code in changed], at, by_name, reason)

@@ -155,10 +155,14 @@ def find_new_months(rows: Sequence[TypedRow], matches: Matches) -> Mapping[Typed
     for typed in monthly:
         for (log, first), cell_values in typed.months.items():
             before = stored.get((matches[typed].pk, log, first), {}) if typed in matches else {}
-            is_blank = all(says_nothing(list_written(cell_values).get(field_code(key), key)) for key in cell_values)
-            if not is_blank and (values := apply_changes(before, cell_values)) != before:
+            if not is_blank_month(cell_values) and (values := apply_changes(before, cell_values)) != before:
                 changes[typed].append(MonthChange(log, first, before, values))
     return dict(changes)
+
+
+def is_blank_month(cells: Values) -> bool:
+    """Return whether the cells of a month hold only dashes, or words that say nothing."""
+    return all(says_nothing(list_written(cells).get(field_code(key), key)) for key in cells)
 
 
 def list_log_inputs(definition: RegisterDefinition, changes: Sequence[MonthChange]) -> Rows:
