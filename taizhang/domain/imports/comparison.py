@@ -92,7 +92,7 @@ class Comparison:
             return
         self._brought |= _index_by_item(_load_rows(subjects))
         edits = sorted(history, key=lambda edit: edit.at)
-        import_moments = _load_import_moments() if edits else set()
+        import_moments = load_import_moments() if edits else set()
         for edit in edits:
             if edit.at not in import_moments:
                 self._edits |= {(edit.subject, item): edit for item in edit.items}
@@ -164,6 +164,12 @@ def store_brought_rows(run: ImportRun, brought: Sequence[BroughtRow]) -> None:
     insert_many(ImportedRow, new_rows)
 
 
+def load_import_moments() -> set[datetime | None]:
+    """Return the moments of all imports. Every change that an import makes bears its moment."""
+    runs = ImportRun.objects.filter(state__in=(ImportState.APPLIED, ImportState.UNDONE))
+    return set(runs.values_list("ended_at", flat=True))
+
+
 def _load_rows(subjects: Collection[UUID]) -> list[ImportedRow]:
     """Load the imported rows of `subjects`, oldest first."""
     return list(ImportedRow.objects.filter(subject_id__in=bind_keys(subjects)).order_by("pk"))
@@ -172,12 +178,6 @@ def _load_rows(subjects: Collection[UUID]) -> list[ImportedRow]:
 def _index_by_item(rows: Iterable[ImportedRow]) -> dict[tuple[UUID, str], ImportedRow]:
     """Map each subject and item to the last of `rows` that has a hash of it."""
     return {(row.subject_id, item): row for row in rows for item in row.hashes}
-
-
-def _load_import_moments() -> set[datetime | None]:
-    """Return the moments of all imports. Every change that an import makes bears its moment."""
-    runs = ImportRun.objects.filter(state__in=(ImportState.APPLIED, ImportState.UNDONE))
-    return set(runs.values_list("ended_at", flat=True))
 
 
 def _list_keys() -> list[bytes]:

@@ -92,14 +92,14 @@ def test_a_line_above_the_table_is_a_proposal_that_can_be_denied(preview, above)
     )
 
 
-def test_sheets_that_are_named_after_stages_are_confirmed_once_and_a_program_need_not_answer(preview):
+def test_sheets_that_are_named_after_stages_are_confirmed_once(preview):
     file = workbook(入党积极分子=[HEADS[:5], APPLICANT, ACTIVIST], 预备党员=[HEADS[:3], ["宋清和", FIRST, "1991.2.3"]])
     (question,) = preview(file).run.questions
     assert (question["example"], list(dict(question["options"]))) == ("孟书瑶、宋清和", ["yes", "no", "each"])
     assert list(list_open(preview(file, {"titled": "each", "titled:预备党员": "no"}))) == ["titled:入党积极分子"]
     assert list_open(preview(file, {"titled": "no"})) == {"no-stage": ["keep", "skip"]}
     assert preview(file, {"titled": "no", "no-stage": "skip"}).run.added == 2
-    assert list(list_open(preview(file, by=SEED))) == ["unlisted"]
+    assert list(list_open(preview(file, by=SEED))) == ["titled"]
     seen = preview(file, {"titled": "yes", "unlisted": "enter"})
     assert list_lines(seen, "new")[2:] == [
         ("宋清和", "预备党员", "标题“预备党员”"),

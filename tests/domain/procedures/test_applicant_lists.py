@@ -13,6 +13,8 @@ from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.procedures.admission.actions import enrolment
 from taizhang.domain.procedures.roster.disagreements import list_disagreements
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from tests.domain.procedures.applicant_lists import (
@@ -106,6 +108,20 @@ def test_the_next_list_carries_cases_forward_after_their_people_have_moved(cast)
     undo_import(run=run, by=SEED)
     assert describe_member("乔安宁") == ("probationary", JOINED, None)
     assert Person.objects.get(name="杜云川").applicant_of == cast.first
+
+
+def test_the_same_list_keeps_a_corrected_name_and_day_and_another_day_may_be_a_namesake(cast):
+    def list_with(day):
+        return workbook(["姓名", "所在支部", "申请入党时间"], ["孟书瑶", FIRST, day])
+
+    take_in(list_with("2018.3.5"), cast.district, CODE)
+    entry = Entry.objects.get()
+    change_entry(entry=entry, values={"name": "蒙舒遥"}, by=actor(cast.secretary))
+    correct_step_day(step=entry.steps_taken.get(), on=date(2018, 3, 7), by=actor(cast.secretary))
+    assert take_in(list_with("2018.3.5"), cast.district, CODE).unchanged == 1
+    assert list_days("蒙舒遥") == {"applied": date(2018, 3, 7)}
+    [question] = offer(list_with("2018.4.9"), cast.district, CODE).open_questions
+    assert "new" in dict(question["options"])
 
 
 def test_a_branch_links_its_probationer_but_approves_nobody(cast):

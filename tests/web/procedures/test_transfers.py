@@ -297,7 +297,8 @@ def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_store
     assert tuple(doubt.values["name"] for doubt in doubts) == names[1:]
     listed = workbook(["介绍信编号", "接收党组织"], [letter.name, names[2]])
     # The file also brings back a name that was corrected above.
-    assert keys(offer(listed, town.first, "transfers")) == ["corrected", "doubt:registers.destination-alike"]
+    assert keys(offer(listed, town.first, "transfers")) == ["corrected"]
+    assert keys(offer(listed, town.first, "transfers", corrected="replace")) == ["doubt:registers.destination-alike"]
     with refused("registers.destination"):
         step_taken(letter, "received")
 

@@ -112,6 +112,8 @@ def plan_district(files: DistrictFiles, where: ImportScope, _by: Actor, _write: 
 def write_district(planned: DistrictPlan, by: Actor, step: Step) -> ImportSummary:
     """Store the contents of a district's files, and return the summary for the audit trail."""
     about = _carry_out(planned, by, step)
+    _refuse_list_of_strangers(planned)
+    planned.files.asked += planned.comparison.ask()
     planned.files.summary = tuple(_summary(planned))
     counts = {"organizations": len(planned.organizations.added), "posts": planned.post_count}
     return ImportSummary({**counts, "accounts": planned.accounts}, about, planned.brought)
@@ -146,8 +148,6 @@ def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
         planned.brought += summary.brought
     note_missing_members(planned.rosters, by.on)
     _appoint(planned, by)
-    _refuse_list_of_strangers(planned)
-    files.asked += planned.comparison.ask()
     entering = [row for roster in planned.rosters for row in roster.entering]
     files.asked += ask_about_titles(entering, files.answers)
     return about

@@ -268,6 +268,7 @@ def _compare_rows(
     emptied, findings = continuation.find_emptied(reading.answers, definition, matched, by)
     corrected = CorrectedCells(definition, matched, reading.answers)
     corrected.protect_steps()
+    removed = corrected.find_removed([typed for typed in rows if typed not in matches], reading.today)
     steps, faults = find_new_steps(definition, rows, matches, where, reading.today)
     months = find_new_months(rows, matches)
     required = _list_required_fields(definition, open_questions)
@@ -279,6 +280,10 @@ def _compare_rows(
         faults += value_faults
         changed_months = months.get(typed, ())
         brought = corrected.list_brought(typed, values, emptied.get(typed, ()))
+        was_removed = typed in removed and not plan.by_procedure.changes_more(typed)
+        if was_removed and corrected.keeps_removed(typed, removed[typed], brought):
+            changes.append(EntryChange(typed, removed[typed], {}, {}, (), keeps_correction=True, brought=brought))
+            continue
         if entry:
             empty_fields = []
             # A value that somebody corrected in the register is not simply overwritten by the file.

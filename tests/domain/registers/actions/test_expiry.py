@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.domain.notices.kinds import About
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.orgs.models import Organization, Person, PersonMerge
+from taizhang.domain.orgs.models import ImportedRow, Organization, Person, PersonMerge
 from taizhang.domain.procedures.admission.actions.expiry import clear_applicants
 from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
 from taizhang.domain.records.actions.evidence import store_evidence
@@ -21,7 +21,7 @@ from tests.domain.registers.helpers import GOODS
 from tests.domain.registers.offices import standing
 from tests.support.factories.applicants import DEFINITION
 from tests.support.factories.notices import notice
-from tests.support.factories.orgs import DAY, SEED, branch, person, person_merge, street
+from tests.support.factories.orgs import DAY, SEED, branch, import_run, person, person_merge, street
 from tests.support.factories.records import Upload
 from tests.support.factories.registers import entry, register, step_taken, uncertain_match
 from tests.support.snapshots import built_once
@@ -61,6 +61,7 @@ def test_the_notes_meetings_notices_and_matches_of_other_applicants_stay():
         case.steps_taken.filter(step="applied").update(meeting=meeting)
         notice(cases.member, about=About("entry", case.pk, case.name))
         uncertain_match(case, cases.member)
+        ImportedRow.objects.create(run=import_run(), subject_id=case.pk, hashes={})
     merge_of_members = person_merge()
 
     assert clear() == 1
@@ -70,6 +71,7 @@ def test_the_notes_meetings_notices_and_matches_of_other_applicants_stay():
     assert (kept.note, kept.meeting.title) == ("本人递交", "支委会")
     assert Notice.objects.get(person=cases.member).about_id == cases.running.pk
     assert UncertainMatch.objects.get().entry == cases.running
+    assert ImportedRow.objects.get().subject_id == cases.running.pk
     assert PersonMerge.objects.get() == merge_of_members
     assert list(Person.objects.filter(name__in=("刘新", "孟书瑶"))) == [cases.running.person]
 

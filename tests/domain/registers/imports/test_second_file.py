@@ -9,7 +9,7 @@ from taizhang.core.actor import Channel
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
-from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.logs.rows import add_log_rows
 from taizhang.domain.registers.logs.changes import LogInput
 from taizhang.domain.registers.models import Entry, LogRow, Register
@@ -89,9 +89,9 @@ def test_a_row_that_either_side_has_edited_is_not_doubled(clerk, edited):
     april = [*march, [3, date(2018, 4, 1), "李四", 30]]
 
     clerk.by = replace(clerk.by, channel=Channel.WEB)
-    assert [question["key"] for question in clerk.offer(*april).open_questions] == ["edited"]
-    clerk.send(*april, edited="same", corrected="replace")
-    assert stored() == ["2018-03-01 张三 10", f"2018-03-02 李四 {march[2][3]}", "2018-04-01 李四 30"]
+    assert keys(clerk.offer(*april)) == (["edited"] if edited == "file" else [])
+    clerk.send(*april, edited="same")
+    assert stored() == ["2018-03-01 张三 10", "2018-03-02 李四 21", "2018-04-01 李四 30"]
 
     april[1][3] = 11
     assert keys(clerk.offer(*april)) == ["edited"]  # The answer was about last month's rows.
@@ -122,7 +122,7 @@ def test_a_later_column_that_seems_to_be_known_waits_for_its_reason(cast, clerk)
     assert list(Register.objects.get(version=2).definition.fields.values())[-1].asked_because == "超市积分"
 
 
-def test_an_unchanged_cell_undoes_an_edit_only_for_a_program_or_on_request(clerk):
+def test_a_cell_replaces_an_edit_only_if_it_has_changed_too_and_on_request(clerk):
     def list_with(first, month=5):
         return [["名称", "户数", "3月", "4月"], ["东沟", first, month, 6], ["西坡", 20, 7, 8], ["南湾", 30, 9, 10]]
 
@@ -132,24 +132,32 @@ def test_an_unchanged_cell_undoes_an_edit_only_for_a_program_or_on_request(clerk
 
     def edit(households):
         by = replace(clerk.by, at=clerk.by.at + timedelta(milliseconds=500))
-        change_entry(entry=entry, values={"hu_shu": households}, by=by)
+        change_entry(
+            entry=entry,
+            values={"hu_shu": households, entry.register.definition.key: "东沟村"},
+            because="入户核实",
+            by=by,
+        )
         [code] = entry.register.definition.logs["monthly"].fields
         add_log_rows(entry=entry, log="monthly", rows=[LogInput(date(2018, 3, 1), {code: 50})], by=by)
 
     clerk.send(*list_with(10))
     entry = Entry.objects.get(name="东沟")
-    edit(11)
+    edit(12)
+    assert keys(clerk.offer(*list_with(10))) == []
+    assert (clerk.send(*list_with(10)).unchanged, read()) == (3, [12, 50])
+
+    [question] = clerk.offer(*list_with(13, 4)).open_questions
+    assert (question["key"], question["rows"], "入户核实" in question["example"]) == ("corrected", 1, True)
+    clerk.send(*list_with(13, 4), corrected="replace")
+    assert (read(), Entry.objects.get(pk=entry.pk).name) == ([13, 4], "东沟村")
+
+    # What only a file has set gives way to the next one.
     clerk.send(*list_with(10))
     assert read() == [10, 5]
 
-    edit(12)
-    clerk.by = replace(clerk.by, channel=Channel.WEB)
-    for _month in range(2):
-        assert [(asked["key"], asked["rows"]) for asked in clerk.offer(*list_with(10)).questions] == [("corrected", 1)]
-        assert (clerk.send(*list_with(10)).changed, read()) == (0, [12, 50])
-    assert clerk.offer(*list_with(10), corrected="replace").changed == 1
-
-    # Another value counts, and so does the return to one that only a file has replaced.
-    for households, month in ((13, 4), (10, 5)):
-        clerk.send(*list_with(households, month))
-        assert read() == [households, month]
+    remove_entry(entry=entry, because="重复登记", by=replace(clerk.by, at=clerk.by.at + timedelta(milliseconds=500)))
+    assert (clerk.send(*list_with(10)).unchanged, Entry.objects.active().count()) == (3, 2)
+    [question] = clerk.offer(*list_with(14)).open_questions
+    assert "重复登记" in question["example"]
+    assert clerk.send(*list_with(14), corrected="replace").added == 1

@@ -28,7 +28,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
 from taizhang.core.statements import bind_keys
-from taizhang.domain.imports.comparison import find_subjects
+from taizhang.domain.imports.comparison import Comparison, find_subjects
 from taizhang.domain.orgs.known_entries import build_other_name_refusal
 from taizhang.domain.orgs.merges.likeness import KNOWN_SEXES, find_namesakes
 from taizhang.domain.orgs.models import Person
@@ -40,7 +40,7 @@ from taizhang.domain.procedures.admission.milestones import list_milestones, lis
 from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, read_details
 from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.changes.corrected_cells import identify_row
+from taizhang.domain.registers.imports.changes.corrected_cells import identify_row, repeats_step
 from taizhang.domain.registers.imports.changes.progress import Reach
 from taizhang.domain.registers.imports.rows import NEW, EntryReading, Finding
 from taizhang.domain.registers.models import Entry, EntryMove, StepTaken
@@ -98,7 +98,10 @@ class PeopleMatcher:
         self._named = _load_candidates(definition, cases, reading.today)
         self._unlisted = _load_unlisted(definition, cases, reading.today)
         candidates = chain(*self._named.values(), *self._unlisted.values())
-        keys = bind_keys({candidate.key for candidate in candidates if candidate.entry})
+        entry_ids = {candidate.key for candidate in candidates if candidate.entry}
+        keys = bind_keys(entry_ids)
+        self._comparison = Comparison(reading.answers)
+        self._comparison.load(entry_ids)
         # These are the days of each entry's recorded steps, with None for an unknown day.
         self._taken = defaultdict[UUID, Days](dict)
         steps = StepTaken.objects.active().filter(entry__in=keys)
@@ -190,7 +193,9 @@ class PeopleMatcher:
         is_running = bool(other.entry and is_open(other.entry))
         # Each true term is one sign. Being expected counts only in the row's own branch.
         sign_count = is_here + bool(births_agree) + bool(same_days) + (is_here and self._is_expected(case, other))
-        is_certain = has_number or (sign_count > 1 and not is_contradicted)
+        # If only the name and the branch agree, other days may as well be those of a namesake.
+        may_be_namesake = not (births_agree or same_days) and self._has_other_days(case, other)
+        is_certain = has_number or (sign_count > 1 and not is_contradicted and not may_be_namesake)
         likeness = Likeness(is_certain, has_number, bool(births_agree), same_days, is_here, is_running)
         if is_certain or self._is_possible(case, other, likeness, is_contradicted=is_contradicted):
             return likeness
@@ -234,6 +239,11 @@ class PeopleMatcher:
         if other.entry is None and other.person and other.person.joined:
             stored[self._admission] = other.person.joined
         return sum(agree(to_known_day(day), stored[code]) for code, day in case.steps.items() if day and code in stored)
+
+    def _has_other_days(self, case: Case, other: Candidate) -> bool:
+        """Check whether the row dates a recorded step of the candidate otherwise than the last list did."""
+        dated = ((code, day) for code, day in case.steps.items() if day and self._taken[other.key].get(code))
+        return any(not repeats_step(self._comparison, other.key, code, day) for code, day in dated)
 
     def _assign(self, case: Case, other: Candidate) -> None:
         """Link `case` to the entry and person of the candidate `other`.

@@ -1,6 +1,7 @@
 """Keep what people have corrected in a register from being undone by a file, using the engine's `Comparison`.
 
-The items of an entry are its fields, the days of its steps, and the fields of its monthly log rows.
+The items of an entry are its fields, the days of its steps, and the fields of its monthly log rows. The item `ROW`
+holds all of these together, and decides whether an entry that was removed by hand is added again.
 """
 
 from collections import defaultdict
@@ -9,13 +10,16 @@ from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
+from django.utils.translation import gettext
+
 from taizhang.core.import_questions import Answers, Question
+from taizhang.core.models import AuditEntry
 from taizhang.core.statements import bind_keys
-from taizhang.domain.imports.comparison import Comparison, Edit, find_subjects
+from taizhang.domain.imports.comparison import Comparison, Edit, find_subjects, load_import_moments
 from taizhang.domain.imports.results import join_parts
 from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.changes.matches import IS_PAST, read_key
+from taizhang.domain.registers.imports.changes.matches import read_key
 from taizhang.domain.registers.imports.changes.progress import MonthChange, is_blank_month
 from taizhang.domain.registers.imports.rows import STEP, Matches, TypedRow, Values
 from taizhang.domain.registers.imports.tables.columns import is_running_number
@@ -29,6 +33,8 @@ from taizhang.domain.registers.values.written_texts import (
     is_same,
     restore_cells,
 )
+
+ROW = "row"
 
 Days = Mapping[str, date | None]  # Keyed by the code of a step. None stands for an unknown day.
 
@@ -59,7 +65,28 @@ class CorrectedCells:
         for (log, first), cells in typed.months.items():
             if not is_blank_month(cells):
                 brought |= {_name_month(log, first, code): _read(cells, code) for code in _list_codes(cells)}
-        return brought
+        return brought | {ROW: dict(brought)}
+
+    def find_removed(self, rows: Sequence[TypedRow], on: date) -> Matches:
+        """Match the new `rows` to the entries that they had brought, and that were removed by hand."""
+        identities = {typed: identify_row(self._definition, typed) for typed in rows}
+        subjects, entries = _load_imported_entries(self._definition, identities.values(), on)
+        moments = load_import_moments() if entries else set()
+        removed = {entry.pk: entry for entry in entries if entry.removed_at and entry.removed_at not in moments}
+        self._comparison.load(list(removed), _read_removals(list(removed)))
+        matches = Matches()
+        for typed, identity in identities.items():
+            if key := next((key for key in reversed(subjects.get(identity, ())) if key in removed), None):
+                matches[typed] = removed.pop(key)
+        return matches
+
+    def keeps_removed(self, typed: TypedRow, entry: Entry, brought: Values) -> bool:
+        """Decide whether `entry` stays removed, although `typed` still lists it. If so, the row takes no step."""
+        is_kept = self._keeps(entry, ROW, brought[ROW], None, gettext("removed from the register"))
+        if is_kept:
+            typed.undated.clear()
+            typed.unstored.extend(typed.row.cells)
+        return is_kept
 
     def repeats_value(self, entry: Entry, values: Values, code: str) -> bool:
         """Check whether the last import brought for `entry` the same content in the field `code` as `values` has."""
@@ -68,8 +95,7 @@ class CorrectedCells:
     def list_outdated_steps(self, entry: Entry, listed: Days, taken: Days) -> list[str]:
         """List the `listed` steps that the last import brought too, and that were since redated or undone."""
         differing = (code for code, day in listed.items() if code not in taken or day not in (None, taken[code]))
-        was_brought = self._comparison.was_brought
-        return [code for code in differing if was_brought(entry.pk, f"{STEP}{code}", _spell_day(listed[code]))]
+        return [code for code in differing if repeats_step(self._comparison, entry.pk, code, listed[code])]
 
     def protect_steps(self) -> None:
         """Remove the outdated steps from all matched rows, except those that a procedure vouches for."""
@@ -127,6 +153,11 @@ class CorrectedCells:
         yield from _read_month_history([entry.pk for typed, entry in self._matches.items() if typed.months])
 
 
+def repeats_step(comparison: Comparison, entry: UUID, code: str, day: date | None) -> bool:
+    """Check whether the last import brought the same `day` for the step `code` of `entry`."""
+    return comparison.was_brought(entry, f"{STEP}{code}", _spell_day(day))
+
+
 def identify_row(definition: RegisterDefinition, typed: TypedRow) -> str:
     """Return the text by which a later import recognises the row `typed`: its key or, in a journal, all its values."""
     key = read_key(typed.values, _list_identifying_fields(definition, typed))
@@ -136,17 +167,26 @@ def identify_row(definition: RegisterDefinition, typed: TypedRow) -> str:
 def recognize_entries(definition: RegisterDefinition, rows: Sequence[TypedRow], matches: Matches, on: date) -> Matches:
     """Match the rows that `matches` lacks to the entries that had them in the last import, and were corrected since."""
     identities = {typed: identify_row(definition, typed) for typed in rows if typed not in matches}
-    subjects = find_subjects(set(identities.values()))
-    keys = {key for found in subjects.values() for key in found} - {entry.pk for entry in matches.values()}
-    entries = Entry.objects.of(definition.code).active().filter(pk__in=bind_keys(keys))
-    entries = entries.annotate(**{IS_PAST: is_past_matter(definition, on)}).filter(**{IS_PAST: False})
-    free = {entry.pk: entry for entry in entries.prefetch_related("register")} if keys else {}
+    subjects, entries = _load_imported_entries(definition, identities.values(), on)
+    taken = set(matches.values())
+    free = {entry.pk: entry for entry in entries if entry.removed_at is None and entry not in taken}
     recognized = Matches()
     for typed, identity in identities.items():
         candidates = (free[key] for key in subjects.get(identity, ()) if key in free)
         if entry := next((entry for entry in candidates if _has_other_key(definition, typed, entry)), None):
             recognized[typed] = free.pop(entry.pk)
     return recognized
+
+
+def _load_imported_entries(
+    definition: RegisterDefinition, identities: Iterable[str], on: date
+) -> tuple[Mapping[str, list[UUID]], list[Entry]]:
+    """Return the IDs that were last imported under each of `identities`, and those entries that are still current."""
+    subjects = find_subjects(set(identities))
+    keys = [key for found in subjects.values() for key in found]
+    entries = Entry.objects.of(definition.code).filter(pk__in=bind_keys(keys))
+    current = entries.alias(is_past=is_past_matter(definition, on)).filter(is_past=False)
+    return subjects, list(current.prefetch_related("register"))
 
 
 def _list_identifying_fields(definition: RegisterDefinition, typed: TypedRow) -> Sequence[str]:
@@ -194,6 +234,13 @@ def _load_steps(entries: Collection[UUID]) -> defaultdict[UUID, dict[str, date |
     for key, step, on in steps.values_list("entry", "step", "on"):
         taken[key][step] = on
     return taken
+
+
+def _read_removals(entries: Collection[UUID]) -> Iterator[Edit]:
+    removals = AuditEntry.objects.filter(verb="registers.remove", subject_id__in=bind_keys(entries))
+    for key, at, by_name, because in removals.values_list("subject_id", "at", "actor_name", "details__because"):
+        if key:
+            yield Edit(key, [ROW], at, by_name, because)
 
 
 def _read_month_history(entries: Collection[UUID]) -> Iterator[Edit]:
