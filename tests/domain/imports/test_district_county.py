@@ -187,4 +187,5 @@ def test_a_list_of_posts_is_no_roster_in_whatever_order_its_columns_stand():
         ["任职日期", "公民身份号码", "党内职务", "姓名", "党组织"],
         ["2018-05-03", "", "委员", "赵甲", "赵庄村党支部"],
     ]
-    assert offered({"班子": rows}).run.refused == []
+    [fault] = offered({"班子": rows}).run.refused
+    assert "cannot hold a post" in fault["message"]

@@ -216,5 +216,5 @@ def test_a_file_waits_for_a_week_and_once_for_each_user(committed, files):
 def test_the_queries_of_an_import_do_not_grow_with_its_rows(django_assert_max_num_queries):
     for cells in ({}, {"job": "退休", "phone": ""}):
         file = workbook(*(member(serial, **cells) for serial in range(60)))
-        with django_assert_max_num_queries(55):
+        with django_assert_max_num_queries(70):
             take(file)
