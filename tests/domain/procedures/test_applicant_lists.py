@@ -13,7 +13,7 @@ from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.procedures.admission.actions import enrolment
 from taizhang.domain.procedures.roster.disagreements import list_disagreements
-from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
@@ -122,6 +122,8 @@ def test_the_same_list_keeps_a_corrected_name_and_day_and_another_day_may_be_a_n
     assert list_days("蒙舒遥") == {"applied": date(2018, 3, 7)}
     [question] = offer(list_with("2018.4.9"), cast.district, CODE).open_questions
     assert "new" in dict(question["options"])
+    remove_entry(entry=entry, because="重复登记", by=actor(cast.secretary))
+    assert take_in(list_with("2018.3.5"), cast.district, CODE).unchanged == 1
 
 
 def test_a_branch_links_its_probationer_but_approves_nobody(cast):

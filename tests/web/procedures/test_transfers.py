@@ -298,6 +298,7 @@ def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_store
     listed = workbook(["介绍信编号", "接收党组织"], [letter.name, names[2]])
     # The file also brings back a name that was corrected above.
     assert keys(offer(listed, town.first, "transfers")) == ["corrected"]
+    listed.seek(0)
     assert keys(offer(listed, town.first, "transfers", corrected="replace")) == ["doubt:registers.destination-alike"]
     with refused("registers.destination"):
         step_taken(letter, "received")

@@ -77,7 +77,7 @@ class ListedOrganization:
     before: dict[str, str] = field(default_factory=dict)  # The stored values that the row replaces, by item key.
     elected_on: date | None = None  # The stored date of the last election.
     parent_ground: str = ""  # The reason why a new organisation is placed below its parent, for display.
-    kept: list[str] = field(default_factory=list)  # The items whose stored values stay, because a person set them.
+    kept: tuple[str, ...] = ()  # The items whose stored values stay, because a person set them.
 
 
 @dataclass(slots=True)
@@ -254,7 +254,7 @@ class _OrganizationCreator:
             label = join_parts(one.name, listed.list.table.head.title(key) or gettext("Category"))
             if self.comparison.keeps(stored["id"], key, listed=values[key], stored=stored[key], label=label):
                 del listed.before[key]
-                listed.kept.append(key)
+                listed.kept += (key,)
                 listed.row.unstored.append(key)
 
     def _correct(self, listed: ListedOrganization, category: Category | None) -> None:
