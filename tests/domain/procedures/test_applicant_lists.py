@@ -123,7 +123,8 @@ def test_the_same_list_keeps_a_corrected_name_and_day_and_another_day_may_be_a_n
     [question] = offer(list_with("2018.4.9"), cast.district, CODE).open_questions
     assert "new" in dict(question["options"])
     remove_entry(entry=entry, because="重复登记", by=actor(cast.secretary))
-    assert take_in(list_with("2018.3.5"), cast.district, CODE).unchanged == 1
+    assert keys(offer(list_with("2018.4.9"), cast.district, CODE)) == ["corrected"]
+    assert take_in(list_with("2018.4.9"), cast.district, CODE, corrected="keep").unchanged == 1
 
 
 def test_a_branch_links_its_probationer_but_approves_nobody(cast):
