@@ -301,9 +301,14 @@ class EntryContext:
         return self._is_committee[key]
 
     def headcount(self, entry: RecordEntry) -> Headcount | None:
-        """Return the headcount that replaces the roll of `entry`, or None if its attendance is known by name."""
+        """Return the headcount that replaces the roll of `entry`, or None if its attendance is known by name.
+
+        Contradictory numbers are unknown. A record of a locked period may still have such numbers, and keeps them.
+        """
         submitted = self.submitted.get(entry.id)
-        return submitted.choose_headcount(entry) if submitted else entry.headcount
+        headcount = submitted.choose_headcount(entry) if submitted else entry.headcount
+        is_stored = submitted is not None and headcount == submitted.headcount
+        return Headcount() if headcount and headcount.is_contradictory and not is_stored else headcount
 
     def exists(self, person_id: UUID) -> bool:
         """Return whether the person `person_id`, whom one of the submitted records names, exists."""

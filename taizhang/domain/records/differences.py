@@ -1,14 +1,14 @@
 """The changes that a correction makes to a record, and their consequences, which a request stores as JSON."""
 
-from collections import Counter
-from collections.abc import Collection
+from collections import Counter, defaultdict
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cache
 from typing import Any, NamedTuple, Self, cast
 from uuid import UUID
 
-from django.db.models import Q, Sum
+from django.db.models import Count, Q, Sum
 from pydantic import TypeAdapter
 
 from taizhang.core.actor import Actor
@@ -17,7 +17,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.outcomes import select_outcome
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.entry import RecordEntry
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.models import Activity, Attendance, Presence
+from taizhang.domain.records.related_rows import RelatedRows
 from taizhang.domain.records.study import count_hours
 
 BLANKS: tuple[object, ...] = (None, "", [], ["", ""])  # The forms that an empty value has in a snapshot.
@@ -27,6 +28,9 @@ COUNTED = (
     *("headcount", "absent", "came_uncounted", "named", "dues"),
 )
 NOT_OWED = ""  # The outcome of a decision that has not become a duty yet.
+
+# The requirement, period, title and outcome of each duty, keyed by its id or by that of its decision.
+DutyOutcomes = dict[UUID, tuple[str, str, str, str]]
 
 
 class DutyChange(NamedTuple):
@@ -81,30 +85,35 @@ class RecordEffects:
     """A record's files, duty outcomes, points and study hours at one moment, for comparing a correction."""
 
     files: dict[UUID, str]
-    # The requirement, period, title and outcome of each duty, keyed by its id or by that of its decision.
-    duties: dict[UUID, tuple[str, str, str, str]]
+    duties: DutyOutcomes
     points: Counter[UUID | None]  # Keyed by the person's id, and by None for the organisation.
     hours: Decimal
     learners: int
 
     @classmethod
-    def read(cls, activity: Activity, duty_ids: Collection[UUID], decision_ids: Collection[UUID], by: Actor) -> Self:
-        """Read the record's current files, points and hours, and the outcomes of the given duties and decisions."""
-        duties = Duty.objects.filter(Q(pk__in=duty_ids) | Q(source_id__in=decision_ids))
-        duties = duties.annotate(outcome=select_outcome(by.on)).order_by("due_on", "institution", "title")  # type: ignore[no-redef]
-        rows = duties.values_list("pk", "source_id", "institution", "occurrence", "title", "outcome")
-        entries = PointEntry.objects.active().filter(source_id=activity.pk).order_by()
-        hours = count_hours(activity) or Decimal(0)
-        return cls(
-            files=dict(activity.evidence.values_list("pk", "name")),
-            duties={
-                source or key: (code, "" if source else period, title, outcome)
-                for key, source, code, period, title, outcome in rows
-            },
-            points=Counter(dict(entries.values_list("person_id").annotate(Sum("amount")))),
-            hours=hours,
-            learners=activity.attendances.filter(presence="present").count() if hours else 0,
-        )
+    def read_many(
+        cls, activities: Sequence[Activity], duty_ids: Mapping[UUID, Collection[UUID]], by: Actor
+    ) -> dict[UUID, Self]:
+        """Read the records' current files, points and hours, and the outcomes of their duties.
+
+        `duty_ids` holds the ids of each record's duties and decisions. Like the result, it is keyed by the record's id.
+        """
+        keys = [activity.pk for activity in activities]
+        outcomes = _read_outcomes(duty_ids, by)
+        points: dict[UUID, Counter[UUID | None]] = {key: Counter() for key in keys}
+        entries = PointEntry.objects.active().filter(source_id__in=keys).order_by()
+        for key, person_id, amount in entries.values_list("source_id", "person_id").annotate(Sum("amount")):
+            points[key][person_id] = amount
+        present = Attendance.objects.filter(activity__in=keys, presence=Presence.PRESENT).order_by()
+        learners = dict(present.values_list("activity").annotate(Count("pk")))
+        files = RelatedRows(keys).evidence
+        effects = {}
+        for activity in activities:
+            key = activity.pk
+            hours = count_hours(activity) or Decimal(0)
+            names = {file.pk: file.name for file in files[key]}
+            effects[key] = cls(names, outcomes[key], points[key], hours, learners.get(key, 0) if hours else 0)
+        return effects
 
     def compare(self, later: Self) -> dict[str, Any]:
         """Return how `later` differs from this state, as keyword arguments for `CorrectionDifference`."""
@@ -121,6 +130,22 @@ class RecordEffects:
             "hours": (self.hours, later.hours),
             "learners": (self.learners, later.learners),
         }
+
+
+def _read_outcomes(duty_ids: Mapping[UUID, Collection[UUID]], by: Actor) -> dict[UUID, DutyOutcomes]:
+    """Read the outcomes of each record's duties and decisions, in the order of their due days."""
+    records = defaultdict[UUID | None, set[UUID]](set)
+    for record_id, keys in duty_ids.items():
+        for key in keys:
+            records[key].add(record_id)
+    duties = Duty.objects.filter(Q(pk__in=list(records)) | Q(source_id__in=list(records)))
+    duties = duties.annotate(outcome=select_outcome(by.on)).order_by("due_on", "institution", "title")  # type: ignore[no-redef]
+    outcomes: dict[UUID, DutyOutcomes] = {record_id: {} for record_id in duty_ids}
+    rows = duties.values_list("pk", "source_id", "institution", "occurrence", "title", "outcome")
+    for key, source, code, period, title, outcome in rows:
+        for record_id in records[key] | records[source]:
+            outcomes[record_id][source or key] = (code, "" if source else period, title, outcome)
+    return outcomes
 
 
 def dump(value: object) -> Any:

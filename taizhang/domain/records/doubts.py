@@ -297,9 +297,14 @@ def find_doubt_codes(activity_id: UUID) -> set[str]:
     return {doubt.code for doubt in find_doubts(_read_facts(activity, ()), find_pack(activity.held_on))}
 
 
-def is_empty(activity_id: UUID) -> bool:
-    """Return whether a stored record lacks the content, such as topics or minutes, that its requirements need."""
-    return NO_CONTENT in find_doubt_codes(activity_id)
+def find_empty_records(activity_ids: Collection[UUID]) -> set[UUID]:
+    """Return the ids of the records that lack the content, such as topics or minutes, that their requirements need."""
+    activities = list(Activity.objects.with_parts().filter(pk__in=activity_ids))
+    if not activities:
+        return set()
+    packs = PacksByDay.load()
+    doubts = {row.pk: find_doubts(_read_facts(row, ()), packs.on(row.held_on)) for row in activities}
+    return {key for key, found in doubts.items() if any(doubt.code == NO_CONTENT for doubt in found)}
 
 
 def find_doubtful_submissions(submission_ids: Collection[UUID]) -> set[UUID]:

@@ -28,6 +28,7 @@ from taizhang.core.inputs import Count, Day, Flag, Hour, Input, Line, Lines, Pro
 from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.models import Activity, Presence, RollKind
+from taizhang.domain.records.related_rows import RelatedRows
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words, says_nothing
@@ -81,6 +82,11 @@ class Headcount(NamedTuple):
         if activity.roll == RollKind.COUNTED:
             return cls(activity.attended, activity.expected or None)
         return cls() if activity.roll == RollKind.UNKNOWN else None
+
+    @property
+    def is_contradictory(self) -> bool:
+        """Whether more people came than were expected, so that neither number can be trusted."""
+        return bool(self.attended and self.expected and self.attended > self.expected)
 
     @property
     def kind(self) -> RollKind:
@@ -177,11 +183,16 @@ class RecordEntry:
     id: UUID = field(default_factory=uuid7)
 
     @classmethod
-    def of(cls, activity: Activity) -> Self:
-        """Build the entry that corresponds to the stored record `activity`, without its attendance."""
+    def of(cls, activity: Activity, related: RelatedRows | None = None) -> Self:
+        """Build the entry that corresponds to the stored record `activity`, without its attendance.
+
+        Several records can share the queries of one `related`.
+        """
+        key = activity.pk
+        related = related or RelatedRows([key])
         named: dict[str, frozenset[UUID]] = {}
-        for code, person in activity.mentions.values_list("institution", "person_id"):
-            named[code] = named.get(code, frozenset()) | {person}
+        for mention in related.mentions[key]:
+            named[mention.institution] = named.get(mention.institution, frozenset()) | {mention.person_id}
         return cls(
             **read_inputs(cls, activity),
             id=activity.pk,
@@ -191,13 +202,11 @@ class RecordEntry:
             named=named,
             dues=Dues(activity.dues_owed, activity.dues_paid),
             decisions=tuple(
-                DecisionEntry(id=row.pk, **read_inputs(DecisionEntry, row)) for row in activity.decisions.all()
+                DecisionEntry(id=row.pk, **read_inputs(DecisionEntry, row)) for row in related.decisions[key]
             ),
-            ballots=tuple(BallotEntry(id=row.pk, **read_inputs(BallotEntry, row)) for row in activity.ballots.all()),
-            evidence_ids=tuple(activity.evidence.values_list("pk", flat=True)),
-            decision_duty_ids=tuple(
-                activity.claims.filter(duty__waiver__isnull=True).values_list("duty_id", flat=True)
-            ),
+            ballots=tuple(BallotEntry(id=row.pk, **read_inputs(BallotEntry, row)) for row in related.ballots[key]),
+            evidence_ids=tuple(file.pk for file in related.evidence[key]),
+            decision_duty_ids=tuple(claim.duty_id for claim in related.unwaived_claims[key]),
         )
 
     @property

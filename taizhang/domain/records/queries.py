@@ -67,6 +67,7 @@ FROM records_activity a JOIN reviews_submission s ON s.id = a.submission_id
 WHERE a.submission_id = ANY(%s::uuid[])
 ORDER BY a.held_on, a.id
 """
+COPIED = "copied"  # The key that marks a revision's audit entry as made by the program, and not by a person.
 RECORDED_STATES = (
     *ACTIVE_STATES,
     State.RETURNED,

@@ -7,7 +7,7 @@ gives now. `SubmittedRoll.choose_roll` decides which of them a revision uses.
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import NamedTuple, Self
+from typing import Any, NamedTuple, Self
 from uuid import UUID
 
 from taizhang.core.doubts import Doubt
@@ -22,7 +22,7 @@ from taizhang.domain.records.attendance import (
     is_committee_meeting,
 )
 from taizhang.domain.records.entry import Headcount, RecordEntry
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.models import Activity, Attendance
 from taizhang.kernel.errors import N_
 
 
@@ -48,8 +48,19 @@ class SubmittedRoll:
     @classmethod
     def load(cls, activity: Activity) -> Self:
         """Load the stored roll of `activity` in one query."""
-        stored = activity.attendances.order_by("person__sort_key", "person_id")
-        rows = list(stored.values(*dict.fromkeys((*AttendanceMark._fields, *NAME_COLUMNS))))
+        return cls.load_many([activity])[activity.pk]
+
+    @classmethod
+    def load_many(cls, activities: Collection[Activity]) -> dict[UUID, Self]:
+        """Load the stored rolls of `activities` in one query, keyed by the record's id."""
+        rows: dict[UUID, list[dict[str, Any]]] = {activity.pk: [] for activity in activities}
+        stored = Attendance.objects.filter(activity__in=list(rows)).order_by("person__sort_key", "person_id")
+        for row in stored.values("activity_id", *dict.fromkeys((*AttendanceMark._fields, *NAME_COLUMNS))):
+            rows[row["activity_id"]].append(row)
+        return {activity.pk: cls._build(activity, rows[activity.pk]) for activity in activities}
+
+    @classmethod
+    def _build(cls, activity: Activity, rows: list[dict[str, Any]]) -> Self:
         labels = distinguish_names(rows)
         marks = tuple(AttendanceMark(*(row[name] for name in AttendanceMark._fields)) for row in rows)
         names = {row["person_id"]: row["person__name"] for row in rows}

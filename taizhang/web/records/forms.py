@@ -316,6 +316,8 @@ class FormData:
         """
         clean = self.form.cleaned_data
         typed = Headcount(clean.get("attended"), clean.get("expected")) if "attended" in self.data else stored
+        if typed.is_contradictory and typed != stored:
+            self.wrong["attended"] = [gettext("More people came than were expected. Check both numbers.")]
         named = entry.named if any(self.named.values()) else None
         return replace(entry, headcount=typed, absences={}, came=frozenset(), named=named)
 

@@ -633,10 +633,12 @@ internal:
   - records.apply_false_records
   - records.apply_source_changes
   - records.check_duties_against_facts
+  - records.clear_headcounts
   - records.complete_covered
   - records.confirm_by_results
   - records.correct_listed
   - records.correct_record
+  - records.correct_records
   - records.count_claims
   - records.delete_kept_duties
   - records.delete_uncovered_duties
@@ -650,9 +652,11 @@ internal:
   - records.reapply_corrections
   - records.redo_future_fulfilments
   - records.reopen_corrections
+  - records.request_corrections
   - records.restore_records
   - records.restore_returned_record
   - records.revert_corrections
+  - records.revise_records
   - records.revoke_approvals
   - records.store_coverage
   - records.submit_records

@@ -92,12 +92,14 @@ def list_refused(town: District) -> list[tuple[str, Case]]:
         call(reviews.undo_approvals, submission_ids=[town.approved.submission_id], by="officer"),
         call(decisions.reopen_decision, duty=town.closed_decision),
     ]
+    moved = correcting.CorrectedEntry(replace(RecordEntry.of(town.approved), held_on=NEW_YEAR), town.by.at)
     return [
         *(("assessments.locked-tree", case) for case in tree),
         *(("duties.sealed", case) for case in judged),
         ("periods.locked", call(records.revise_record, entry=town.build_record(13, id=town.waiting[3].pk))),
         ("periods.locked", call(correcting.correct_record, **_build_correction(town, ends_at=time(12)))),
-        ("periods.locked", call(correcting.correct_record, **_build_correction(town, held_on=NEW_YEAR))),
+        ("periods.locked", call(records.revise_records, entries=[town.build_record(13, id=town.waiting[3].pk)])),
+        ("periods.locked", call(correcting.correct_records, corrected=[moved], by="officer")),
         (
             "duties.pack-past",
             call(packs.supersede_pack, pack_file=duties.pack_file(version=2, valid_from="2018-12-31")),

@@ -228,9 +228,12 @@ exempt:
   records.apply_source_changes:
     writes: records.Activity
     because: It only stores what the rows of a list said, which nothing counts.
+  records.clear_headcounts:
+    writes: records.Activity
+    because: Only a repair calls it, which leaves out the records of locked periods.
   records.correct_listed:
     writes: records.Activity
-    because: It stores what a row said. The record changes by a revision or a correction, which a lock refuses.
+    because: It stores a row's doubt and day of recording. The record changes by a revision or a correction, which a lock refuses.
   records.reopen_corrections:
     writes: records.Activity records.Claim
     because: It rewrites the record with correct_record, which a lock refuses.

@@ -57,7 +57,7 @@ def test_the_import_of_questions_is_linear():
 def test_an_imported_meeting_needs_little_memory(town):
     def import_meetings(count: int) -> None:
         days = (date(2018, 1, 1) + timedelta(days=count + number) for number in range(count))
-        rows = [meeting_lists.meeting(召开日期=f"{day}") for day in days]
+        rows = [meeting_lists.meeting(召开日期=f"{day}", 议题=f"学习{day}") for day in days]
         assert meeting_lists.take(rows, SEED, duties="later").added == count
 
     import_meetings(1)

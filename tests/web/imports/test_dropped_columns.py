@@ -80,7 +80,7 @@ def test_a_program_keeps_all_rows_unless_it_answers(town):
     (code,) = list_codes(run).values()
     import_runs.apply_in_transaction(run=run, where=WholeTree(), by=SEED)
     assert "未完成" not in str(ImportRun.objects.get(state="applied").questions)
-    left_out = send(**{"leave-out": code})
+    left_out = send(**{"leave-out": code, "gone": "keep"})
     assert (left_out.added, left_out.unchanged, left_out.refused, left_out.open_questions) == (0, 0, [], [])
     with refused("imports.correction"):
         send(**{"leave-out": "未完成"})

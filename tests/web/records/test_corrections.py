@@ -265,6 +265,7 @@ def test_a_roll_without_names_stays_until_the_user_chooses_and_sees_the_names(si
     record = approve(cast, gathering(cast, headcount=headcount, origin=origin))
     secretary = signed_in("secretary")
     office = signed_in("street_officer")
+    assert "实到人数多于应到人数" in send(secretary, record, expected=9, attended=45, because=WHY).text
     send(secretary, record, place="二楼")
     accept_correction(correction=Correction.objects.open().get(), by=actor(cast.street_officer))
     record.refresh_from_db()

@@ -1,41 +1,51 @@
 """Rewrite an approved record, and update its duties, points and decisions.
 
-`correct_record` saves the approved state, rewrites the record, and carries over its claims' flags and its decisions'
-duties. It approves the record again if the day, requirements, duties or doubts have changed. `try_correction` does the
-same as a dry run, for a preview. The caller checks who may do either.
+`correct_records` saves the approved state, rewrites the records, and carries over their claims' flags and their
+decisions' duties. It approves a record again if the day, requirements, duties or doubts have changed.
+`try_corrections` does the same as a dry run, for a preview. The caller checks who may do either.
 """
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from difflib import get_close_matches
+from typing import NamedTuple
 from uuid import UUID
 
 from django.utils.timezone import localdate
 
 from taizhang.core.actions import action, attempt, list_pending_notes
 from taizhang.core.actor import Actor, system_actor
+from taizhang.core.bulk import update_many
 from taizhang.core.dependants import refuse_for_dependants
 from taizhang.core.language import in_site_language
 from taizhang.domain.duties.actions.decisions import drop_decisions, from_decisions, revise_decisions
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.points import update_record_points
-from taizhang.domain.records.actions.records import UNCOUNTED, plan_revision, rewrite_record
+from taizhang.domain.records.actions.records import (
+    UNCOUNTED,
+    Revision,
+    finish_revisions,
+    lock_records,
+    plan_revisions,
+    rewrite_records,
+)
 from taizhang.domain.records.actions.reviews import approve_records, revoke_unsealed, undo_effects
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.differences import CorrectionDifference, RecordEffects
 from taizhang.domain.records.doubts import find_doubtful_records
 from taizhang.domain.records.entry import DecisionEntry, RecordEntry
-from taizhang.domain.records.models import Activity, Claim
+from taizhang.domain.records.models import Activity, Claim, Decision
 from taizhang.domain.records.queries import SubmittedGathering, load_gatherings
-from taizhang.domain.reviews.actions.transitions import apply_move
-from taizhang.domain.reviews.models import Submission
+from taizhang.domain.records.related_rows import RelatedRows
+from taizhang.domain.reviews.actions.transitions import apply_moves
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import Move
 
 CORRECTION_REASON = N_("The record was corrected.")
 LOCKED_REMEDY = N_("Minutes, the place and files can still be corrected. For the rest, have the period unlocked first.")
+CLAIM_FLAGS = ("doubted", "confirmed_at", "declined", "stated_at")
 SIMILARITY = 0.5  # The least similarity at which a reworded decision is still treated as the same one.
 
 
@@ -46,17 +56,29 @@ class ApprovedRecord:
     gathering: SubmittedGathering
     institutions: frozenset[str]
     claims: Mapping[UUID, Claim]  # Keyed by the duty's id.
+    decisions: Sequence[Decision]
     # The current doubts, not the stored ones, because a duplicate may have been entered since the approval.
     doubts: list[str]
 
 
+class CorrectedEntry(NamedTuple):
+    """The new `entry` of an approved record, and the moment at which its new claims count as recorded."""
+
+    entry: RecordEntry
+    stated_at: datetime
+
+
 def try_correction(*, activity: Activity, entry: RecordEntry, stated_at: datetime, by: Actor) -> CorrectionDifference:
     """Return what correcting `activity` to `entry` would change, by doing so and rolling it back."""
+    return try_corrections([CorrectedEntry(replace(entry, id=activity.pk), stated_at)], by)[0]
+
+
+def try_corrections(corrected: Sequence[CorrectedEntry], by: Actor) -> list[CorrectionDifference]:
+    """Return what correcting several records would change in each, by doing so and rolling it back."""
     with attempt():
-        system = system_actor(by.at, by.channel)
-        difference = correct_record(activity=activity, entry=entry, stated_at=stated_at, by=system)
+        differences = correct_records(corrected=corrected, by=system_actor(by.at, by.channel))
         refuse_for_dependants(list_pending_notes("records.revise"))
-        return difference
+        return differences
 
 
 @action
@@ -68,47 +90,96 @@ def correct_record(
     New claims count as recorded at `stated_at`. If the day, requirements, duties or doubts change, the record is
     approved again in the name of `by`. Otherwise its approval remains.
     """
-    # Lock the submission first, as every step of a review does.
-    Submission.objects.select_for_update().get(pk=activity.submission_id)
-    activity = Activity.objects.get(pk=activity.pk)
-    approved = _read_approved(activity)
-    entry = replace(_keep_duties(entry, approved.claims.values()), decisions=_keep_decisions(activity, entry.decisions))
-    entry = replace(entry, institutions=_keep_order(activity.institutions, entry.institutions))
-    revision = plan_revision(activity, entry, by)
-    duty_ids = {*approved.claims, *(claim.id for claim in revision.plan.claims)}
-    decision_ids = {
-        *(decision.decision_id for decision in approved.gathering.decisions),
-        *(new.id for new in entry.decisions),
+    corrected = CorrectedEntry(replace(entry, id=activity.pk), stated_at)
+    return correct_records(corrected=[corrected], answer=answer, by=by)[0]
+
+
+@action
+def correct_records(
+    *, corrected: Sequence[CorrectedEntry], answer: DoubtAnswer | None = None, by: Actor
+) -> list[CorrectionDifference]:
+    """Correct several approved records as `correct_record` does, all or none."""
+    keys = [entry.id for entry, _stated_at in corrected]
+    activities = lock_records(keys)
+    approved = _read_approved(activities)
+    revisions = plan_revisions(activities, _keep_approved(activities, corrected, approved), by)
+    duty_ids = {key: _list_duty_ids(revision, approved[key]) for key, revision in zip(keys, revisions, strict=True)}
+    earlier = RecordEffects.read_many(activities, duty_ids, by)
+
+    rewrite_records(revisions)
+    _copy_claim_flags(activities, corrected, approved)
+    all_changes = dict(zip(keys, finish_revisions(revisions, LOCKED_REMEDY), strict=True))
+    for revision in revisions:
+        gathering = approved[revision.activity.pk].gathering
+        if gathering.decisions or revision.plan.entry.decisions:
+            _update_decision_duties(gathering, by)
+    reapproved_ids = _find_needing_approval(activities, approved)
+    if reapproved_ids:
+        _approve_again([approved[key].gathering for key in keys if key in reapproved_ids], answer, by)
+    counted_ids = {key for key, changes in all_changes.items() if changes["before"].keys() - UNCOUNTED}
+    update_record_points(activity_ids=counted_ids - reapproved_ids, by=by)
+
+    later = RecordEffects.read_many(activities, duty_ids, by)
+    approvals = Activity.objects.only("doubts", "declined_institutions").in_bulk(reapproved_ids)
+    return [
+        CorrectionDifference(
+            **all_changes[key],
+            **earlier[key].compare(later[key]),
+            is_new_approval=key in approvals,
+            doubts=tuple(approvals[key].doubts) if key in approvals else (),
+            declined_institutions=tuple(approvals[key].declined_institutions) if key in approvals else (),
+        )
+        for key in keys
+    ]
+
+
+def _read_approved(activities: Sequence[Activity]) -> dict[UUID, ApprovedRecord]:
+    related = RelatedRows(activity.pk for activity in activities)
+    gatherings = {row.id: row for row in load_gatherings(activity.submission_id for activity in activities)}
+    doubts = _list_doubts(activities)
+    return {
+        activity.pk: ApprovedRecord(
+            gathering=gatherings[activity.pk],
+            institutions=frozenset(activity.institutions),
+            claims={claim.duty_id: claim for claim in related.claims_with_duties[activity.pk]},
+            decisions=related.decisions[activity.pk],
+            doubts=doubts.get(activity.pk, []),
+        )
+        for activity in activities
     }
-    earlier = RecordEffects.read(activity, duty_ids, decision_ids, by)
-    rewrite_record(activity, revision)
-    _copy_claim_flags(activity, approved, stated_at)
-    changes = revision.finish(activity, LOCKED_REMEDY)
-    _update_decision_duties(approved.gathering, by)
-    is_new_approval = _needs_new_approval(activity, approved)
-    if is_new_approval:
-        _approve_again(approved.gathering, answer, by)
-    elif changes["before"].keys() - UNCOUNTED:
-        update_record_points(activity_ids=[activity.pk], by=by)
-    activity.refresh_from_db()
-    return CorrectionDifference(
-        **changes,
-        **earlier.compare(RecordEffects.read(activity, duty_ids, decision_ids, by)),
-        is_new_approval=is_new_approval,
-        doubts=tuple(activity.doubts) if is_new_approval else (),
-        declined_institutions=tuple(activity.declined_institutions) if is_new_approval else (),
-    )
 
 
-def _read_approved(activity: Activity) -> ApprovedRecord:
-    claims = {claim.duty_id: claim for claim in activity.claims.select_related("duty__waiver")}
-    gathering = load_gatherings([activity.submission_id])[0]
-    return ApprovedRecord(gathering, frozenset(activity.institutions), claims, _list_doubts(activity))
+def _list_doubts(activities: Sequence[Activity]) -> dict[UUID, list[str]]:
+    doubtful = find_doubtful_records([activity.submission_id for activity in activities], PacksByDay.load().on)
+    return {activity.pk: [doubt.code for doubt in doubts] for activity, doubts in doubtful.items()}
 
 
-def _list_doubts(activity: Activity) -> list[str]:
-    doubtful = find_doubtful_records([activity.submission_id], PacksByDay.load().on)
-    return [doubt.code for doubt in doubtful.get(activity, ())]
+def _list_duty_ids(revision: Revision, approved: ApprovedRecord) -> set[UUID]:
+    """Return the ids of the duties and the decisions that a record has before or after its `revision`."""
+    return {
+        *approved.claims,
+        *(claim.id for claim in revision.plan.claims),
+        *(decision.decision_id for decision in approved.gathering.decisions),
+        *(decision.id for decision in revision.plan.entry.decisions),
+    }
+
+
+def _keep_approved(
+    activities: Sequence[Activity], corrected: Sequence[CorrectedEntry], approved: Mapping[UUID, ApprovedRecord]
+) -> list[RecordEntry]:
+    """Return the corrected entries with the duties, decisions and order of requirements that their records have."""
+    chosen_ids = {key for entry, _stated_at in corrected for key in entry.decision_duty_ids}
+    codes = dict(Duty.objects.filter(pk__in=chosen_ids).values_list("pk", "institution"))
+    entries = []
+    for activity, (entry, _stated_at) in zip(activities, corrected, strict=True):
+        record = approved[activity.pk]
+        kept = replace(
+            _keep_duties(entry, record.claims.values(), codes),
+            decisions=_keep_decisions(record.decisions, entry.decisions),
+            institutions=_keep_order(activity.institutions, entry.institutions),
+        )
+        entries.append(kept)
+    return entries
 
 
 def _keep_order(stored: Sequence[str], chosen: Sequence[str]) -> tuple[str, ...]:
@@ -116,13 +187,13 @@ def _keep_order(stored: Sequence[str], chosen: Sequence[str]) -> tuple[str, ...]
     return tuple(code for code in dict.fromkeys((*stored, *chosen)) if code in chosen)
 
 
-def _keep_duties(entry: RecordEntry, claims: Collection[Claim]) -> RecordEntry:
+def _keep_duties(entry: RecordEntry, claims: Collection[Claim], codes: Mapping[UUID, str]) -> RecordEntry:
     """Return the corrected `entry` with the duties that the record already meets selected explicitly.
 
     Only duties whose period contains the gathering's day are kept. The default selection would skip them, because they
-    are now met.
+    are now met. `codes` has the requirement of each selected duty.
     """
-    chosen = set(Duty.objects.filter(pk__in=entry.decision_duty_ids).values_list("institution", flat=True))
+    chosen = {codes[key] for key in entry.decision_duty_ids if key in codes}
     duties = (claim.duty for claim in claims if claim.duty.standard_id and not hasattr(claim.duty, "waiver"))
     kept = (
         duty.pk
@@ -132,9 +203,9 @@ def _keep_duties(entry: RecordEntry, claims: Collection[Claim]) -> RecordEntry:
     return replace(entry, decision_duty_ids=(*entry.decision_duty_ids, *kept))
 
 
-def _keep_decisions(activity: Activity, decisions: Sequence[DecisionEntry]) -> tuple[DecisionEntry, ...]:
+def _keep_decisions(earlier: Sequence[Decision], decisions: Sequence[DecisionEntry]) -> tuple[DecisionEntry, ...]:
     """Give `decisions` the ids of the stored ones with the same or a similar text, so that their duties remain."""
-    stored = list(activity.decisions.all())
+    stored = list(earlier)
     matched = list(decisions)
     unmatched = list(range(len(decisions)))
     for cutoff in (1, SIMILARITY):
@@ -146,26 +217,30 @@ def _keep_decisions(activity: Activity, decisions: Sequence[DecisionEntry]) -> t
     return tuple(matched)
 
 
-def _copy_claim_flags(activity: Activity, approved: ApprovedRecord, stated_at: datetime) -> None:
-    """Copy the review flags from a corrected record's old claims on duties to its new claims.
+def _copy_claim_flags(
+    activities: Sequence[Activity], corrected: Sequence[CorrectedEntry], approved: Mapping[UUID, ApprovedRecord]
+) -> None:
+    """Copy the review flags from the corrected records' old claims on duties to their new claims.
 
     A claim counts as recorded at `stated_at` if it is new, or if the correction has substantially changed it.
     """
-    claims = list(activity.claims.all())
-    for claim in claims:
-        earlier = approved.claims.get(claim.duty_id)
-        if earlier is not None:
-            claim.doubted = earlier.doubted
-            claim.confirmed_at = earlier.confirmed_at
-            claim.declined = earlier.declined
-            claim.stated_at = earlier.stated_at
-        if earlier is None or _is_restated(earlier, approved, activity):
-            claim.stated_at = stated_at
-    Claim.objects.bulk_update(claims, ["doubted", "confirmed_at", "declined", "stated_at"])
-    # A plan never claims a waived duty, so those claims are put back here.
-    if activity.held_on == approved.gathering.held_on:
-        waived = (claim for claim in approved.claims.values() if hasattr(claim.duty, "waiver"))
-        Claim.objects.bulk_create(claim for claim in waived if claim.duty.institution in ("", *activity.institutions))
+    claims = RelatedRows(approved).claims
+    waived: list[Claim] = []
+    for activity, (_entry, stated_at) in zip(activities, corrected, strict=True):
+        record = approved[activity.pk]
+        for claim in claims[activity.pk]:
+            earlier = record.claims.get(claim.duty_id)
+            if earlier is not None:
+                for name in CLAIM_FLAGS:
+                    setattr(claim, name, getattr(earlier, name))
+            if earlier is None or _is_restated(earlier, record, activity):
+                claim.stated_at = stated_at
+        # A plan never claims a waived duty, so those claims are put back here.
+        if activity.held_on == record.gathering.held_on:
+            own = (claim for claim in record.claims.values() if hasattr(claim.duty, "waiver"))
+            waived += (claim for claim in own if claim.duty.institution in ("", *activity.institutions))
+    update_many(Claim, [claim for own_claims in claims.values() for claim in own_claims], CLAIM_FLAGS)
+    Claim.objects.bulk_create(waived)
 
 
 def _is_restated(claim: Claim, approved: ApprovedRecord, activity: Activity) -> bool:
@@ -211,22 +286,32 @@ def _update_decision_duties(earlier: SubmittedGathering, by: Actor) -> None:
         Duty.objects.filter(source_id=decision.decision_id, fulfilment=None).update(assignee=decision.assignee_id)
 
 
-def _needs_new_approval(activity: Activity, approved: ApprovedRecord) -> bool:
-    """Check whether the correction changed the record's day, requirements, claimed duties or doubts."""
-    return (
-        activity.held_on != approved.gathering.held_on
-        or set(activity.institutions) != approved.institutions
-        or set(activity.claims.values_list("duty_id", flat=True)) != approved.claims.keys()
-        or _list_doubts(activity) != approved.doubts
-    )
+def _find_needing_approval(activities: Sequence[Activity], approved: Mapping[UUID, ApprovedRecord]) -> set[UUID]:
+    """Return the ids of the records whose day, requirements, claimed duties or doubts the correction has changed."""
+    claims = RelatedRows(approved).claims
+    doubts = _list_doubts(activities)
+    keys = set()
+    for activity in activities:
+        record = approved[activity.pk]
+        if (
+            activity.held_on != record.gathering.held_on
+            or set(activity.institutions) != record.institutions
+            or {claim.duty_id for claim in claims[activity.pk]} != record.claims.keys()
+            or doubts.get(activity.pk, []) != record.doubts
+        ):
+            keys.add(activity.pk)
+    return keys
 
 
-def _approve_again(earlier: SubmittedGathering, answer: DoubtAnswer | None, by: Actor) -> None:
-    """Undo the effects of the earlier approval, except its decisions, and approve the corrected record."""
+def _approve_again(earlier: Sequence[SubmittedGathering], answer: DoubtAnswer | None, by: Actor) -> None:
+    """Undo the effects of the earlier approvals, except their decisions, and approve the corrected records."""
     because = in_site_language(CORRECTION_REASON)
-    apply_move(submission_id=earlier.submission_id, move=Move.REOPEN, because=because, by=by)
-    revoke_unsealed([earlier], by)
-    undo_effects([replace(earlier, decisions=[])], because, by)
+    submission_ids = [gathering.submission_id for gathering in earlier]
+    for skipped in apply_moves(submission_ids=submission_ids, move=Move.REOPEN, because=because, by=by).skipped:
+        raise skipped.why
+    revoke_unsealed(earlier, by)
+    undo_effects([replace(gathering, decisions=[]) for gathering in earlier], because, by)
     # An earlier confirmation does not cover the corrected record.
-    Claim.objects.filter(activity=earlier.id).update(confirmed_at=None)
-    approve_records(submission_ids=[earlier.submission_id], answer=answer, by=by)
+    Claim.objects.filter(activity__in=[gathering.id for gathering in earlier]).update(confirmed_at=None)
+    for skipped in approve_records(submission_ids=submission_ids, answer=answer, by=by).skipped:
+        raise skipped.why

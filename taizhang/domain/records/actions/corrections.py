@@ -1,5 +1,6 @@
 """Actions that request the correction of an approved record, and accept, return or withdraw the request."""
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
@@ -16,19 +17,17 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.records.actions.completion import is_completable
-from taizhang.domain.records.actions.correcting import correct_record, try_correction
+from taizhang.domain.records.actions.correcting import CorrectedEntry, correct_record, try_correction, try_corrections
 from taizhang.domain.records.actions.doubts import DoubtAnswer
-from taizhang.domain.records.actions.records import build_source_refusal, refuse_other_organization
+from taizhang.domain.records.actions.records import build_source_refusal, lock_records, refuse_other_organization
 from taizhang.domain.records.corrections import OPEN_STATES, Correction, CorrectionState
 from taizhang.domain.records.differences import CorrectionDifference, dump, load
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.false_records import refuse_false_records
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.notifications import notify_correction
-from taizhang.domain.records.sources import build_source_address
 from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.domain.reviews.corrections import TIME_TO_CORRECT
-from taizhang.domain.reviews.models import Submission
 from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -44,28 +43,57 @@ def request_correction(*, entry: RecordEntry, because: str = "", id: UUID | None
     A reason is needed only if something is overwritten or removed. A request that adds to the waiting one also keeps
     that one's reason. Sending the same request twice is harmless.
     """
-    activity = _lock_record(entry.id)
-    refuse_other_organization(activity, entry)
-    _require_correctable(activity)
-    entry = replace(entry, headcount=SubmittedRoll.load(activity).choose_headcount(entry))
-    earlier = activity.corrections.open().first()
-    _refuse_others_request(earlier, by)
-    stated_at = _find_stated_moment(earlier, entry, by)
-    difference = try_correction(activity=activity, entry=entry, stated_at=stated_at, by=by)
-    because = _keep_reason(earlier, difference, _read_reason(because, difference))
-    report_waiting(activity.pk)
-    values = {"state": CorrectionState.WAITING, "difference": dump(difference), "because": because}
-    if earlier is not None and id is None and all(getattr(earlier, name) == value for name, value in values.items()):
-        return earlier
-    activity.corrections.end(CorrectionState.REPLACED, by)
-    withdraw_notices(kind=Kind.CORRECTION_RETURNED, about_ids=[activity.pk])
-    signature = {"at": by.at, "by_id": by.person_id, "by_name": by.name}
-    correction: Correction = activity.corrections.create(
-        id=id or uuid7(), entry=dump(entry), stated_at=stated_at, **values, **signature
-    )
-    replaced = [earlier.pk] if earlier else []
-    note(Note("records.request-correction", activity, by, details={"because": because}, subjects=replaced))
-    return correction
+    return request_corrections(entries=[entry], because=because, ids={entry.id: id} if id else None, by=by)[0]
+
+
+@action
+def request_corrections(
+    *, entries: Sequence[RecordEntry], because: str = "", ids: Mapping[UUID, UUID] | None = None, by: Actor
+) -> list[Correction]:
+    """Request several corrections for one reason, as `request_correction` does, all or none.
+
+    `ids` holds the ids that the client has given its requests, keyed by the record's id.
+    """
+    ids = ids or {}
+    activities = lock_records([entry.id for entry in entries])
+    for activity, entry in zip(activities, entries, strict=True):
+        refuse_other_organization(activity, entry)
+    _require_correctable(activities)
+    rolls = SubmittedRoll.load_many(activities)
+    open_requests = {row.activity_id: row for row in Correction.objects.open().filter(activity__in=list(rolls))}
+    corrected = []
+    for entry in entries:
+        earlier = open_requests.get(entry.id)
+        _refuse_others_request(earlier, by)
+        counted = replace(entry, headcount=rolls[entry.id].choose_headcount(entry))
+        corrected.append(CorrectedEntry(counted, _find_stated_moment(earlier, entry, by)))
+    differences = try_corrections(corrected, by)
+    report_waiting(*rolls)
+
+    requests = []
+    for activity, (entry, stated_at), difference in zip(activities, corrected, differences, strict=True):
+        earlier = open_requests.get(entry.id)
+        reason = _keep_reason(earlier, difference, _read_reason(because, difference))
+        values = {"state": CorrectionState.WAITING, "difference": dump(difference), "because": reason}
+        if earlier and entry.id not in ids and all(getattr(earlier, name) == value for name, value in values.items()):
+            requests.append(earlier)
+            continue
+        values |= {"entry": dump(entry), "stated_at": stated_at, "at": by.at, "by_id": by.person_id, "by_name": by.name}
+        requests.append(Correction(id=ids.get(entry.id) or uuid7(), activity=activity, **values))
+        replaced = [earlier.pk] if earlier else []
+        note(Note("records.request-correction", activity, by, details={"because": reason}, subjects=replaced))
+    _replace_requests([request for request in requests if request is not open_requests.get(request.activity_id)], by)
+    return requests
+
+
+def _replace_requests(requests: Sequence[Correction], by: Actor) -> None:
+    """Store new correction requests in place of the open ones of their records."""
+    if not requests:
+        return
+    keys = [request.activity_id for request in requests]
+    Correction.objects.filter(activity__in=keys).end(CorrectionState.REPLACED, by)
+    withdraw_notices(kind=Kind.CORRECTION_RETURNED, about_ids=keys)
+    Correction.objects.bulk_create(requests)
 
 
 def preview_correction(*, activity: Activity, entry: RecordEntry, by: Actor) -> CorrectionDifference:
@@ -117,7 +145,7 @@ def return_correction(*, correction: Correction, because: str, by: Actor) -> Cor
 @action
 def withdraw_correction(*, correction: Correction, by: Actor) -> Correction:
     """Withdraw a correction request that is waiting or was sent back. A second call is harmless."""
-    activity = _lock_record(correction.activity_id)
+    activity = lock_records([correction.activity_id])[0]
     correction = activity.corrections.get(pk=correction.pk)
     if correction.state == CorrectionState.WITHDRAWN:
         return correction
@@ -141,41 +169,34 @@ def find_decision_obstacle(correction: Correction, authority: Authority) -> Refu
     return find_review_obstacle(correction.activity.submission, authority)
 
 
-def _lock_record(key: UUID) -> Activity:
-    """Lock the submission of the record `key`, as every step of a review does, and then load the record."""
-    submission = Submission.objects.select_for_update(of=("self",)).get(activity=key)
-    activity: Activity = Activity.objects.annotate(source_address=build_source_address()).get(pk=key)
-    activity.submission = submission
-    return activity
-
-
 def _build_decision_note(verb: str, correction: Correction, because: str, by: Actor) -> Note:
     return Note(verb, correction.activity, by, details={"because": because}, subjects=[correction.pk])
 
 
 def _lock_waiting(correction: Correction, by: Actor, *, is_accepted: bool = True) -> Correction:
-    activity = _lock_record(correction.activity_id)
+    activity = lock_records([correction.activity_id])[0]
     waiting: Correction | None = activity.corrections.filter(pk=correction.pk, state=CorrectionState.WAITING).first()
     if waiting is None:
         raise _build_decided_refusal()
     if is_accepted:
-        _require_correctable(activity)
+        _require_correctable([activity])
     if obstacle := find_decision_obstacle(waiting, Authority(by, Permission.RECORDS_REVIEW)):
         raise obstacle
     return waiting
 
 
-def _require_correctable(activity: Activity) -> None:
-    if address := getattr(activity, "source_address", ""):
-        raise build_source_refusal(address)
-    refuse_false_records([activity.submission_id])
-    if activity.submission.state != State.APPROVED:
+def _require_correctable(activities: Sequence[Activity]) -> None:
+    for activity in activities:
+        if address := getattr(activity, "source_address", ""):
+            raise build_source_refusal(address)
+    refuse_false_records([activity.submission_id for activity in activities])
+    if any(activity.submission.state != State.APPROVED for activity in activities):
         raise Refused(
             N_("This record is not approved at present, so it is revised instead of being corrected."),
             N_("Open the page again."),
             code="records.not-approved",
         )
-    if is_completable(activity):
+    if any(map(is_completable, activities)):
         raise Refused(
             N_("This record lacks its content or amount, so it must be completed first."),
             N_("Complete it on its page. Other mistakes can be corrected at the same time."),

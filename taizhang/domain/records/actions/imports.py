@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from datetime import date, timedelta
+from itertools import batched
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q
@@ -43,7 +44,7 @@ from taizhang.domain.records.imports.queries import (
 )
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim, Correction
 from taizhang.domain.records.plan import LATE_DAYS
-from taizhang.domain.records.queries import RECORDED_STATES
+from taizhang.domain.records.queries import COPIED, RECORDED_STATES
 from taizhang.kernel.errors import N_, Refused, name_with_address
 
 UNDOING_REASON = N_("The import of this record was undone.")
@@ -68,7 +69,7 @@ def import_meetings(*, plan: MeetingPlan, step: Callable[[], None], by: Actor) -
 
 
 @action
-def apply_source_changes(*, changes: SourceChanges, by: Actor) -> None:
+def apply_source_changes(*, changes: SourceChanges, import_id: UUID, by: Actor) -> None:
     """Withdraw and correct previously imported records, as a newer version of their list requires.
 
     A record that now belongs to another organisation is withdrawn here, and imported again for that one.
@@ -78,9 +79,11 @@ def apply_source_changes(*, changes: SourceChanges, by: Actor) -> None:
     for change in changes.corrections:
         if change.is_moved:
             withdraw_unlisted(activity_id=change.meeting.id, by=by)
-        else:
-            correct_listed(change=change, by=by)
-    remember_rows(changes.remembered)
+    corrections = [change for change in changes.corrections if not change.is_moved]
+    for batch in batched(corrections, BATCH, strict=False):
+        correct_listed(changes=batch, by=by)
+    corrected = [(change.listed, change.meeting) for change in corrections]
+    remember_rows([*corrected, *changes.remembered], changes.declared, import_id)
     end_withdrawal_requests(changes.listed_ids, by)
 
 
@@ -170,7 +173,7 @@ def _refuse_built_on(records: ActivityQuerySet) -> None:
 
 def _find_changed(records: ActivityQuerySet) -> Activity | None:
     """Return the first of `records` that was revised, unless all its values were changed back."""
-    revisions = AuditEntry.objects.filter(verb="records.revise").order_by("number")
+    revisions = AuditEntry.objects.filter(verb="records.revise").exclude(details__has_key=COPIED).order_by("number")
     for activity in records.filter(Exists(revisions.filter(subject_id=OuterRef("pk")))):
         imported: Snapshot = {}
         revised: Snapshot = {}

@@ -2,7 +2,7 @@
 
 A record is a gathering's `Activity` row with its related rows. A `RecordEntry` is the user's input, and a `RecordPlan`
 is the validated result, ready to save. `submit_records` plans the entries, creates their submissions for review, and
-inserts the rows. `revise_record` rewrites all of a record's rows, and `Revision.finish` audits the difference between
+inserts the rows. `revise_records` rewrites all of their rows, and `finish_revisions` audits the difference between
 two snapshots. A seal is the lock on a period.
 
 Related rows are the roll, mentions (people named for a requirement), decisions, votes, files and claims. A claim says
@@ -18,11 +18,11 @@ from typing import Any
 from uuid import UUID
 
 from django.db import connection
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.bulk import copy_rows, insert_many
+from taizhang.core.bulk import copy_rows, insert_many, update_many
 from taizhang.core.doubts import report_doubts
 from taizhang.core.inputs import read_inputs, serialize_inputs
 from taizhang.core.statements import bind_keys, prepare_all
@@ -33,7 +33,6 @@ from taizhang.domain.duties.late_changes import (
     build_locked_refusal,
     report_late_entries,
 )
-from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
@@ -41,15 +40,16 @@ from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.names import reviewers_of
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
 from taizhang.domain.records.actions.completion import reopen_if_completable, require_completed
-from taizhang.domain.records.context import RecordedEntry
-from taizhang.domain.records.corrections import CorrectionState
-from taizhang.domain.records.doubts import is_empty
+from taizhang.domain.records.context import PacksByDay, RecordedEntry
+from taizhang.domain.records.corrections import Correction, CorrectionState
+from taizhang.domain.records.doubts import find_empty_records
 from taizhang.domain.records.entry import DUES_NOT_GIVEN, DecisionEntry, Headcount, RecordEntry, share_as_json
 from taizhang.domain.records.false_records import refuse_false_records
 from taizhang.domain.records.imports.reviewing import find_importing_district
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Claim, Decision, Draft, Evidence, Mention
 from taizhang.domain.records.plan import RecordPlan, is_recorded_late, plan_entries
 from taizhang.domain.records.queries import calculate_digests
+from taizhang.domain.records.related_rows import RelatedRows
 from taizhang.domain.records.repetition import require_same_record
 from taizhang.domain.records.sources import build_source_address
 from taizhang.domain.records.submitted_roll import SubmittedRoll
@@ -78,54 +78,63 @@ UNCOUNTED = {
 class Revision:
     """A revision of a record in progress: its plan, the record's earlier state, and any lock on its period."""
 
+    activity: Activity
     plan: RecordPlan
     submitted: SubmittedRoll
     before: Snapshot
     seal: Seal | None
 
-    def finish(self, revised: Activity, locked_remedy: str) -> dict[str, Any]:
-        """Write the audit entry for the revision, and return the changed values before and after.
 
-        Refuse if the record is in a locked period and a value that affects the results has changed.
-        """
-        entry = self.plan.entry
-        old_lines, new_lines = self.submitted.list_changes(self.plan.turnout)
-        before = self.before | {ROLL_LINES: old_lines}
-        changes = compare_snapshots(before, take_snapshot(revised) | {ROLL_LINES: new_lines})
-        if self.seal and changes["before"].keys() - UNCOUNTED:
-            raise build_locked_refusal(self.seal, locked_remedy)
-        report_doubts(self.submitted.find_doubts(entry, self.plan.turnout, find_pack(entry.held_on)))
-        details = {**changes, "sha256": calculate_digests([entry.id])[entry.id]}
-        note(Note("records.revise", revised, self.plan.by, details=details))
-        return changes
+def finish_revisions(revisions: Sequence[Revision], locked_remedy: str) -> list[dict[str, Any]]:
+    """Write the audit entry for each rewritten record, and return its changed values before and after.
+
+    Refuse if a record is in a locked period and a value that affects the results has changed.
+    """
+    keys = [revision.activity.pk for revision in revisions]
+    related = RelatedRows(keys)
+    digests = calculate_digests(keys)
+    packs = PacksByDay.load()
+    all_changes = []
+    for revision in revisions:
+        activity, plan = revision.activity, revision.plan
+        old_lines, new_lines = revision.submitted.list_changes(plan.turnout)
+        before = revision.before | {ROLL_LINES: old_lines}
+        changes = compare_snapshots(before, take_snapshot(activity, related) | {ROLL_LINES: new_lines})
+        if revision.seal and changes["before"].keys() - UNCOUNTED:
+            raise build_locked_refusal(revision.seal, locked_remedy)
+        report_doubts(revision.submitted.find_doubts(plan.entry, plan.turnout, packs.on(activity.held_on)))
+        note(Note("records.revise", activity, plan.by, details={**changes, "sha256": digests[activity.pk]}))
+        all_changes.append(changes)
+    return all_changes
 
 
-def take_snapshot(activity: Activity) -> Snapshot:
-    """Return a record's content as JSON-compatible data, for comparing and auditing its revisions."""
-    away = activity.attendances.exclude(presence="present").filter(counts=True)
-    absent = away.values_list("person_id", "presence", "reason")
-    came = activity.attendances.filter(presence="present", counts=False)
-    ballots = list(activity.ballots.all())
+def take_snapshot(activity: Activity, related: RelatedRows | None = None) -> Snapshot:
+    """Return a record's content as JSON-compatible data, for comparing and auditing its revisions.
+
+    Several records can share the queries of one `related`.
+    """
+    key = activity.pk
+    related = related or RelatedRows([key])
+    unusual = related.unusual_attendances[key]
+    ballots = related.ballots[key]
     return {
         **serialize_inputs(RecordEntry, activity),
         "institutions": list(activity.institutions),
         "chair_name": activity.chair_name,
         "headcount": list(Headcount.of(activity) or ()),
-        "absent": {
-            str(person): [how, why] for person, how, why in absent.values_list("person_id", "presence", "reason")
-        },
-        "came_uncounted": sorted(str(person) for person in came.values_list("person_id", flat=True)),
-        "named": _group_mentions(activity),
-        "dues": [str(sum_) if sum_ is not None else "" for sum_ in (activity.dues_owed, activity.dues_paid)],
-        "duties": sorted(str(duty) for duty in activity.claims.values_list("duty_id", flat=True)),
-        "decisions": [list(serialize_inputs(DecisionEntry, row).values()) for row in activity.decisions.all()],
+        "absent": {str(mark.person_id): [mark.presence, mark.reason] for mark in unusual if mark.counts},
+        "came_uncounted": sorted(str(mark.person_id) for mark in unusual if not mark.counts),
+        "named": _group_mentions(related.mentions[key]),
+        "dues": [f"{sum_:.2f}" if sum_ is not None else "" for sum_ in (activity.dues_owed, activity.dues_paid)],
+        "duties": sorted(str(claim.duty_id) for claim in related.claims[key]),
+        "decisions": [list(serialize_inputs(DecisionEntry, row).values()) for row in related.decisions[key]],
         "ballots": [
             [ballot.question, ballot.yes, ballot.no, ballot.abstain, ballot.spoilt]
             + ([ballot.written_yes, ballot.written_no] if ballot.on_membership else [])
             for ballot in ballots
         ],
         "secret_ballots": [ballot.question for ballot in ballots if ballot.secret],
-        "evidence": sorted(activity.evidence.values_list("sha256", flat=True)),
+        "evidence": sorted(file.sha256 for file in related.evidence[key]),
     }
 
 
@@ -135,12 +144,12 @@ def compare_snapshots(before: Snapshot, after: Snapshot) -> dict[str, Any]:
     return {"before": {name: before[name] for name in changed}, "after": {name: after[name] for name in changed}}
 
 
-def _group_mentions(activity: Activity) -> dict[str, list[str]]:
+def _group_mentions(mentions: Sequence[Mention]) -> dict[str, list[str]]:
     """Return the ids of the people whom a record names, keyed by requirement code."""
-    mentions: dict[str, list[str]] = {}
-    for code, person in activity.mentions.order_by("institution", "person_id").values_list("institution", "person_id"):
-        mentions.setdefault(code, []).append(str(person))
-    return mentions
+    people: dict[str, list[str]] = {}
+    for mention in mentions:
+        people.setdefault(mention.institution, []).append(str(mention.person_id))
+    return people
 
 
 def build_activity(plan: RecordPlan, submission_id: UUID) -> Activity:
@@ -205,14 +214,11 @@ def _drop_drafts(plans: Sequence[RecordPlan]) -> None:
         Draft.objects.filter(pk__in=own_drafts).delete()
 
 
-def delete_related_rows(activity: Activity) -> None:
-    """Delete a record's roll, claims and other related rows before it is rewritten. Its files are detached."""
-    activity.attendances.all().delete()
-    activity.mentions.all().delete()
-    activity.claims.all().delete()
-    activity.decisions.all().delete()
-    activity.ballots.all().delete()
-    activity.evidence.update(activity=None, draft_id=activity.pk)
+def _delete_related_rows(keys: Sequence[UUID]) -> None:
+    """Delete the records' rolls, claims and other related rows before they are rewritten. Their files are detached."""
+    for model in (Attendance, Mention, Claim, Decision, Ballot):
+        model.objects.filter(activity__in=keys).delete()
+    Evidence.objects.filter(activity__in=keys).update(activity=None, draft_id=F("activity"))
 
 
 def _attendance_rows(plans: Sequence[RecordPlan]) -> Iterator[tuple[str, ...]]:
@@ -324,62 +330,109 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     completed, and otherwise needs `request_correction`. A record that a module generated can be revised only by that
     module, which passes `from_source`.
     """
-    activity = _select_with_submission().annotate(source_address=build_source_address()).get(pk=entry.id)
-    submission = Submission.objects.select_for_update(of=("self",)).get(pk=activity.submission_id)
-    refuse_other_organization(activity, entry)
-    if activity.source_address and not from_source:
-        raise build_source_refusal(activity.source_address)
-    gaps = reopen_if_completable(activity, submission, by)
-    _refuse_revision(submission, by)
-    refuse_false_records([submission.pk])
-    revision = plan_revision(activity, entry, by)
+    return revise_records(entries=[entry], from_source=from_source, by=by)[0]
+
+
+@action
+def revise_records(*, entries: Sequence[RecordEntry], from_source: bool = False, by: Actor) -> list[Activity]:
+    """Revise several records as `revise_record` does, all or none."""
+    activities = lock_records([entry.id for entry in entries])
+    gaps = {}
+    for activity, entry in zip(activities, entries, strict=True):
+        refuse_other_organization(activity, entry)
+        if (address := getattr(activity, "source_address", "")) and not from_source:
+            raise build_source_refusal(address)
+        gaps[activity.pk] = reopen_if_completable(activity, activity.submission, by)
+        _refuse_revision(activity.submission, by)
+    refuse_false_records([activity.submission_id for activity in activities])
+    revisions = plan_revisions(activities, entries, by)
+
     # An incomplete, withdrawn or empty record does not keep its original day of recording.
-    if gaps or submission.state == State.WITHDRAWN or is_empty(activity.pk):
-        activity.completed_at = by.at
+    empty_ids = find_empty_records(gaps.keys())
+    renewed = []
+    for activity in activities:
+        if gaps[activity.pk] or activity.submission.state == State.WITHDRAWN or activity.pk in empty_ids:
+            activity.completed_at = by.at
+            renewed.append(activity)
+    update_many(Activity, renewed, ["completed_at"])
     # A claim that a correction added has its own moment of recording, `stated_at`. Rewriting creates all claims anew,
     # so that moment is copied back afterwards.
-    corrected = list(activity.claims.exclude(stated_at=None)) if submission.round > 1 else []
-    rewrite_record(activity, revision)
+    reopened_ids = [activity.pk for activity in activities if activity.submission.round > 1]
+    corrected = list(Claim.objects.filter(activity__in=reopened_ids).exclude(stated_at=None))
+    rewrite_records(revisions)
     for claim in corrected:
-        activity.claims.filter(duty=claim.duty_id).update(stated_at=claim.stated_at)
-    require_completed(activity, gaps)
-    _resubmit(activity, submission, revision.plan, by)
+        Claim.objects.filter(activity=claim.activity_id, duty=claim.duty_id).update(stated_at=claim.stated_at)
+    for activity in activities:
+        require_completed(activity, gaps[activity.pk])
+    _resubmit(revisions, by)
     # An open correction request is replaced, because the revision's form has shown what it proposed.
-    if submission.round > 1:
-        activity.corrections.end(CorrectionState.REPLACED, by)
-    revised = _select_with_submission().get(pk=entry.id)
-    revision.finish(
-        revised, N_("Minutes and files can still be added. For other changes, withdraw it and record it again.")
+    Correction.objects.filter(activity__in=reopened_ids).end(CorrectionState.REPLACED, by)
+    finish_revisions(
+        revisions, N_("Minutes and files can still be added. For other changes, withdraw it and record it again.")
     )
-    return revised
+    return activities
+
+
+def lock_records(keys: Sequence[UUID]) -> list[Activity]:
+    """Lock the submissions of the records `keys`, as every step of a review does, and then load the records.
+
+    They are in the order of `keys`, and have their `source_address`.
+    """
+    submissions = Submission.objects.select_for_update(of=("self",)).filter(activity__in=keys).order_by("pk").in_bulk()
+    activities = Activity.objects.annotate(source_address=build_source_address()).in_bulk(keys)
+    for activity in activities.values():
+        activity.submission = submissions[activity.submission_id]
+    return [activities[key] for key in keys]
 
 
 def plan_revision(activity: Activity, entry: RecordEntry, by: Actor) -> Revision:
     """Validate and plan the new `entry` of a stored record, and capture the record's current state."""
-    submitted = SubmittedRoll.load(activity)
-    plan = plan_entries([(entry, by)], {entry.id: submitted})[0]
-    seal = find_showing_seal(activity, entry.held_on, *_list_changed_due_days(activity, plan))
-    return Revision(plan, submitted, take_snapshot(activity), seal)
+    return plan_revisions([activity], [entry], by)[0]
 
 
-def _list_changed_due_days(activity: Activity, plan: RecordPlan) -> list[date]:
-    """Return the due days of the duties that the record claims either now or in `plan`, but not in both.
+def plan_revisions(activities: Sequence[Activity], entries: Sequence[RecordEntry], by: Actor) -> list[Revision]:
+    """Validate and plan the new `entries` of stored records, and capture the records' current state."""
+    submitted = SubmittedRoll.load_many(activities)
+    plans = {plan.entry.id: plan for plan in plan_entries([(entry, by) for entry in entries], submitted)}
+    related = RelatedRows(plans)
+    seals = list(Seal.objects.active().filter(at__gte=min(activity.recorded_at for activity in activities)))
+    revisions = []
+    for activity in activities:
+        plan = plans[activity.pk]
+        seal = None
+        if seals:
+            days = [plan.entry.held_on, *_list_changed_due_days(related.claims_with_duties[activity.pk], plan)]
+            if any(min(activity.held_on, *days) <= locked.last_on for locked in seals):
+                seal = find_showing_seal(activity, *days)
+        revisions.append(Revision(activity, plan, submitted[activity.pk], take_snapshot(activity, related), seal))
+    return revisions
+
+
+def _list_changed_due_days(claims: Sequence[Claim], plan: RecordPlan) -> list[date]:
+    """Return the due days of the duties that a record has among its `claims` or in `plan`, but not in both.
 
     A gathering can make up for the duty of an earlier period, which may be locked although its own period is not.
     """
-    stored = dict(activity.claims.values_list("duty_id", "duty__due_on"))
+    stored = {claim.duty_id: claim.duty.due_on for claim in claims}
     planned = {duty.id: duty.due_on for duty in plan.claims}
     due_days = stored | planned
     return [due_days[duty_id] for duty_id in stored.keys() ^ planned.keys()]
 
 
-def rewrite_record(activity: Activity, revision: Revision) -> None:
-    """Replace a record's values and related rows with those planned in `revision`."""
-    delete_related_rows(activity)
-    update_activity(activity, revision.plan)
-    activity.late = is_recorded_late(activity.first_entered_on, activity.held_on)
-    activity.save()
-    insert_related_rows([revision.plan])
+def rewrite_records(revisions: Sequence[Revision]) -> None:
+    """Replace the values and related rows of records with those planned in `revisions`."""
+    activities = [revision.activity for revision in revisions]
+    _delete_related_rows([activity.pk for activity in activities])
+    changed_fields = set()
+    for revision in revisions:
+        activity = revision.activity
+        before = dict(vars(activity))
+        update_activity(activity, revision.plan)
+        activity.late = is_recorded_late(activity.first_entered_on, activity.held_on)
+        changed_fields |= {name for name, value in vars(activity).items() if value != before.get(name)}
+    if changed_fields:
+        Activity.objects.bulk_update(activities, sorted(changed_fields))
+    insert_related_rows([revision.plan for revision in revisions])
 
 
 def find_showing_seal(activity: Activity, *other_days: date) -> Seal | None:
@@ -398,22 +451,29 @@ def find_showing_seal(activity: Activity, *other_days: date) -> Seal | None:
     return None
 
 
-def _resubmit(activity: Activity, submission: Submission, plan: RecordPlan, by: Actor) -> None:
-    """Submit a revised record for review again. If it is still waiting, only its submission's title is updated."""
-    title = plan.entry.title.strip()
-    if submission.state == State.SUBMITTED:
-        Submission.objects.filter(pk=submission.pk).update(label=title)
-        report_waiting(submission.pk)
+def _resubmit(revisions: Sequence[Revision], by: Actor) -> None:
+    """Submit revised records for review again. For those that still wait, only the submission's title is updated."""
+    waiting = [revision.activity for revision in revisions if revision.activity.submission.state == State.SUBMITTED]
+    renamed = [activity.submission for activity in waiting if activity.submission.label != activity.title]
+    for activity in waiting:
+        activity.submission.label = activity.title
+    Submission.objects.bulk_update(renamed, ["label"])
+    report_waiting(*(activity.submission_id for activity in waiting))
+
+    others = [revision for revision in revisions if revision.activity.submission.state != State.SUBMITTED]
+    if not others:
         return
-    hand_in(
-        subject_kind=ACTIVITY_SOURCE,
-        subject_id=plan.entry.id,
-        organization_id=submission.organization_id,
-        reviewer_id=_find_reviewers([plan])[0],
-        label=title,
-        by=by,
-    )
-    withdraw_notices(kind=Kind.RETURNED, about_ids=[activity.pk])
+    for revision, reviewer_id in zip(others, _find_reviewers([revision.plan for revision in others]), strict=True):
+        activity = revision.activity
+        activity.submission = hand_in(
+            subject_kind=ACTIVITY_SOURCE,
+            subject_id=activity.pk,
+            organization_id=activity.submission.organization_id,
+            reviewer_id=reviewer_id,
+            label=activity.title,
+            by=by,
+        )
+    withdraw_notices(kind=Kind.RETURNED, about_ids=[revision.activity.pk for revision in others])
 
 
 @action

@@ -1,20 +1,24 @@
 """Updating imported records from a later version of their list, through the same actions as manual changes."""
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, attempt, note
 from taizhang.core.actor import Actor, system_actor
-from taizhang.core.doubts import collect_doubts
+from taizhang.core.bulk import update_many
+from taizhang.core.cache import request_cache
+from taizhang.core.doubts import collect_doubts, listen_for_doubts
 from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.models import Pack, ProgrammeRevision
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.records.actions.completion import is_completable
-from taizhang.domain.records.actions.corrections import preview_correction, request_correction, withdraw_correction
-from taizhang.domain.records.actions.records import revise_record
+from taizhang.domain.records.actions.correcting import CorrectedEntry, try_corrections
+from taizhang.domain.records.actions.corrections import request_corrections, withdraw_correction
+from taizhang.domain.records.actions.records import lock_records, revise_records
 from taizhang.domain.records.actions.withdrawing import (
     find_higher_approval,
     is_referred_to,
@@ -22,46 +26,57 @@ from taizhang.domain.records.actions.withdrawing import (
     withdraw_records,
 )
 from taizhang.domain.records.attendance import AttendanceMark, load_roll
-from taizhang.domain.records.corrections import CorrectionState
+from taizhang.domain.records.corrections import Correction, CorrectionState
 from taizhang.domain.records.differences import load
-from taizhang.domain.records.doubts import is_empty
+from taizhang.domain.records.doubts import find_empty_records
 from taizhang.domain.records.entry import Absence, RecordEntry
 from taizhang.domain.records.imports.differences import HISTORY_NAMES, PEOPLE, RecordChange
 from taizhang.domain.records.imports.later_changes import RELISTING_VERB, REQUEST_VERB, find_requested_withdrawals
-from taizhang.domain.records.imports.meeting_list import BATCH
 from taizhang.domain.records.imports.recognition import Pair
 from taizhang.domain.records.models import Activity, Presence
+from taizhang.domain.records.related_rows import RelatedRows
 from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.domain.reviews.actions.transitions import withdraw_submissions
-from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import State
 
 CORRECTION_REASON = N_("A later list of meetings states it differently.")
 WITHDRAWAL_REASON = N_("A later list of meetings cancels it or no longer has it.")
+PACK_TABLES = (Pack._meta.db_table, ProgrammeRevision._meta.db_table)
 SOURCE_COLUMNS = ("source_key", "source_number", "source_row")
 # Rows of these relations belong to a record, and lose their effect with it.
 OWN_RELATIONS = ("corrections", "evidence")
 
 
 @action
-def correct_listed(*, change: RecordChange, by: Actor) -> None:
-    """Apply a later list's `change` to an imported record, leaving its other values as they are.
+def correct_listed(*, changes: Sequence[RecordChange], by: Actor) -> None:
+    """Apply a later list's `changes` to imported records, all or none, leaving their other values as they are.
 
-    An approved record gets a correction request. Any other is revised directly.
+    An approved record gets a correction request, which extends a pending one. Any other is revised directly.
     """
-    submission = Submission.objects.select_for_update(of=("self",)).get(activity=change.meeting.id)
-    remember_rows([(change.listed, change.meeting)])
-    origin = change.entry.origin
-    if PEOPLE in change.parts and origin and origin.unlikely_headcount:
-        Activity.objects.filter(pk=change.meeting.id).update(unlikely_headcount=origin.unlikely_headcount)
-    activity = Activity.objects.get(pk=change.meeting.id)
-    # Ask nothing, because the preview has shown the new values and the reviewer will see their doubts.
-    with collect_doubts():
-        if submission.state == State.APPROVED and not is_completable(activity):
-            _request(activity, change, by)
+    activities = lock_records([change.meeting.id for change in changes])
+    _store_unlikely_headcounts(changes)
+    rolls = SubmittedRoll.load_many(activities)
+    related = RelatedRows(rolls)
+    waiting = {row.activity_id: row for row in Correction.objects.waiting().filter(activity__in=list(rolls))}
+    requested = []
+    revised = {}
+    for activity, change in zip(activities, changes, strict=True):
+        needs_request = activity.submission.state == State.APPROVED and not is_completable(activity)
+        if needs_request and activity.pk in waiting:
+            stored = load(RecordEntry, waiting[activity.pk].entry)
         else:
-            _revise(activity, submission, _apply(change, _read_entry(activity, change)), by)
+            stored = _read_entry(RecordEntry.of(activity, related), rolls[activity.pk], change)
+        if needs_request:
+            requested.append(_apply(change, stored))
+        else:
+            revised[activity] = _apply(change, stored)
+    # Ask nothing, because the preview has shown the new values and the reviewer will see their doubts.
+    with collect_doubts(), request_cache(tables=PACK_TABLES):
+        if requested:
+            _request(requested, waiting, by)
+        if revised:
+            _revise(revised, by)
 
 
 @action
@@ -118,57 +133,74 @@ def end_withdrawal_requests(activity_ids: Collection[UUID], by: Actor) -> None:
         note(Note(RELISTING_VERB, activity, by))
 
 
-def remember_rows(pairs: Iterable[Pair]) -> None:
-    """Store the values of each imported row on its matched record, for comparison with the next imported list."""
-    outdated = []
+def remember_rows(pairs: Iterable[Pair], declared: Iterable[Pair], import_id: UUID) -> None:
+    """Store the values of each imported row on its matched record, for comparison with the next imported list.
+
+    Of a row that the importer has `declared` to be a record's meeting, only the mark is stored.
+    """
+    outdated = {}
     for listed, meeting in pairs:
         number = listed.number or meeting.number
         if (meeting.key, meeting.number, meeting.source_row) != (listed.key, number, listed.source_row):
-            values = (listed.key, number, listed.source_row.dump())
-            outdated.append(Activity(pk=meeting.id, **dict(zip(SOURCE_COLUMNS, values, strict=True))))
-    Activity.objects.bulk_update(outdated, SOURCE_COLUMNS, batch_size=BATCH)
+            outdated[meeting] = replace(
+                meeting, key=listed.key, number=number, source_row=listed.source_row, has_only_key=False
+            )
+    for listed, meeting in declared:
+        current = outdated.get(meeting, meeting)
+        outdated[meeting] = replace(current, other_rows={**current.other_rows, listed.mark: str(import_id)})
+    update_many(Activity, [meeting.build_source_columns() for meeting in outdated.values()], SOURCE_COLUMNS)
 
 
-def _request(activity: Activity, change: RecordChange, by: Actor) -> None:
-    """Request a correction of an approved record whose row has changed in a later imported list.
-
-    A pending request is extended. The importer's own request is withdrawn if the list has reverted the change.
-    """
-    waiting = activity.corrections.waiting().first()
-    entry = _apply(change, load(RecordEntry, waiting.entry) if waiting else _read_entry(activity, change))
-    is_own_request = waiting is not None and waiting.by_id == by.person_id
-    if waiting and is_own_request and not preview_correction(activity=activity, entry=entry, by=by).before:
-        withdraw_correction(correction=waiting, by=by)
-    else:
-        request_correction(entry=entry, because=in_site_language(CORRECTION_REASON), by=by)
+def _store_unlikely_headcounts(changes: Sequence[RecordChange]) -> None:
+    flagged = []
+    for change in changes:
+        origin = change.entry.origin
+        if PEOPLE in change.parts and origin and origin.unlikely_headcount:
+            flagged.append(Activity(pk=change.meeting.id, unlikely_headcount=origin.unlikely_headcount))
+    Activity.objects.bulk_update(flagged, ["unlikely_headcount"])
 
 
-def _revise(activity: Activity, submission: Submission, entry: RecordEntry, by: Actor) -> None:
-    """Revise an imported record that is not approved.
+def _request(entries: Sequence[RecordEntry], waiting: Mapping[UUID, Correction], by: Actor) -> None:
+    """Request the correction of approved records. The importer's own request ends if the list has reverted it."""
+    own = [entry for entry in entries if entry.id in waiting and waiting[entry.id].by_id == by.person_id]
+    with listen_for_doubts(lambda _doubts: None):
+        differences = try_corrections([CorrectedEntry(entry, by.at) for entry in own], by) if own else []
+    reverted_ids = [entry.id for entry, difference in zip(own, differences, strict=True) if not difference.before]
+    for key in reverted_ids:
+        withdraw_correction(correction=waiting[key], by=by)
+    if others := [entry for entry in entries if entry.id not in reverted_ids]:
+        request_corrections(entries=others, because=in_site_language(CORRECTION_REASON), by=by)
+
+
+def _revise(entries: Mapping[Activity, RecordEntry], by: Actor) -> None:
+    """Revise imported records that are not approved.
 
     One that awaits review in a colleague's name is withdrawn and submitted again, and keeps its day of recording.
     """
-    is_colleagues = submission.state == State.SUBMITTED and submission.submitted_by_id != by.person_id
-    keeps_its_day = is_colleagues and not is_empty(activity.pk)
-    if is_colleagues:
-        withdraw_submissions(submissions=[submission], because=in_site_language(CORRECTION_REASON), by=by)
-    revise_record(entry=entry, by=by)
-    if keeps_its_day:
-        Activity.objects.filter(pk=activity.pk).update(completed_at=activity.completed_at, late=activity.late)
+    waiting = [activity for activity in entries if activity.submission.state == State.SUBMITTED]
+    of_colleagues = [activity for activity in waiting if activity.submission.submitted_by_id != by.person_id]
+    empty_ids = find_empty_records([activity.pk for activity in of_colleagues])
+    submissions = [activity.submission for activity in of_colleagues]
+    withdraw_submissions(submissions=submissions, because=in_site_language(CORRECTION_REASON), by=by)
+    revise_records(entries=list(entries.values()), by=by)
+    update_many(Activity, [row for row in of_colleagues if row.pk not in empty_ids], ["completed_at", "late"])
 
 
-def _read_entry(activity: Activity, change: RecordChange) -> RecordEntry:
-    """Build the entry for the stored record `activity`, including its attendance.
+def _read_entry(without_people: RecordEntry, stored: SubmittedRoll, change: RecordChange) -> RecordEntry:
+    """Add the `stored` attendance to the entry of a record.
 
     If `change` alters the roll, anyone who is only on the new roll is marked as not present.
     """
-    stored = SubmittedRoll.load(activity)
-    entry = replace(RecordEntry.of(activity), headcount=stored.headcount)
+    entry = replace(without_people, headcount=stored.headcount)
     marks = {mark.person_id: mark for mark in stored.marks if not mark.guest}
     may_change_roll = "held_on" in change.parts or "institutions" in change.parts
     if marks and may_change_roll:
         moved = _apply(change, entry)
-        roll = load_roll(activity.organization_id, moved.institutions, moved.held_on)
+        # The context has the roll of the row's day. A person may have given the record another one.
+        if moved.held_on == change.entry.held_on:
+            roll = change.context.roll(moved)
+        else:
+            roll = load_roll(entry.organization_id, moved.institutions, moved.held_on)
         expected = {line.person_id for line in roll if line.counts}
         marks = {person_id: mark for person_id, mark in marks.items() if person_id in roll}
     else:

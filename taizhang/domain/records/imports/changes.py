@@ -1,24 +1,36 @@
 """Plan what happens to imported records whose rows a later list of meetings changes, cancels or omits.
 
-`ChangePlanner.plan` takes the rows that were matched with earlier records. It asks one question about corrections and
-one about withdrawals. Each accepted change is tried in a dry run, and its refusal is kept as its `obstacle`. An empty
-answer means that the question is still open, so the changes are only proposed.
+`ChangePlanner.plan` takes the rows that were matched with earlier records. It asks about their conflicts
+(`conflicts.py`) and about withdrawals. The accepted changes are tried in a dry run, and a refusal is kept as the
+change's `obstacle`. An empty answer means that the question is still open, so the changes are only proposed.
 """
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import partial
+from itertools import batched, starmap
 from uuid import UUID
 
 from django.utils.translation import gettext
 
 from taizhang.core.actions import attempt
-from taizhang.core.actor import Actor, Channel
+from taizhang.core.actor import Actor
 from taizhang.core.doubts import listen_for_doubts
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.records.actions.source_changes import correct_listed, withdraw_or_request, withdraw_unlisted
 from taizhang.domain.records.actions.withdrawing import find_higher_approval
+from taizhang.domain.records.imports.conflicts import (
+    ADD,
+    AGAIN,
+    CHANGED,
+    CORRECT,
+    DECLARED,
+    KEEP,
+    OVERWRITE,
+    Conflict,
+    decide_conflicts,
+)
 from taizhang.domain.records.imports.differences import PEOPLE, RecordChange, find_changes, list_restated_parts
 from taizhang.domain.records.imports.entries import ListedMeeting
 from taizhang.domain.records.imports.meeting_list import BATCH, MeetingList, MeetingRow
@@ -28,14 +40,10 @@ from taizhang.domain.records.imports.stored_meetings import StoredMeeting
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
 
-CHANGED = "changed"
 GONE = "gone"
-CORRECT = "correct"
-OVERWRITE = "overwrite"
-ADD = "add"
 WITHDRAW = "withdraw"
 LEFT_OUT = "left-out"
-KEEP = "keep"
+SMALL_BATCH = 8  # If a batch of this size is refused, halving it saves no dry runs.
 
 
 @dataclass(eq=False, slots=True)
@@ -67,12 +75,14 @@ class SourceChanges:
     added: list[ListedMeeting] = field(default_factory=list)  # These rows need new records after all.
     # Pairs in which the record stays unchanged but stores the new row as its source.
     remembered: list[Pair] = field(default_factory=list)
+    # Pairs that the user has declared to be one meeting, which is then the default for later lists.
+    declared: list[Pair] = field(default_factory=list)
 
     @property
     def listed_ids(self) -> set[UUID]:
         """The IDs of the stored records whose meetings the list has."""
         changed = (change.meeting.id for change in (*self.corrections, *self.declined_corrections))
-        return {*changed, *(meeting.id for _listed, meeting in self.remembered)}
+        return {*changed, *(meeting.id for _listed, meeting in (*self.remembered, *self.declared))}
 
 
 class ChangePlanner:
@@ -87,6 +97,7 @@ class ChangePlanner:
         self._names = names
         self._by = by
         self._result = SourceChanges()
+        self._accepted: list[RecordChange] = []  # The changes that the user wants, before they are tried.
 
     def plan(self, known: Recognition) -> SourceChanges:
         """Plan the corrections and withdrawals for the recognised records, asking the user about both.
@@ -96,8 +107,11 @@ class ChangePlanner:
         # A row that has a fault or waits for an answer may be the one that seems to be missing.
         are_all_compared = all(row.is_ready for row in self._meetings.kept_rows)
         self._result.remembered += known.typed
-        if changes := self._compare(known.imported):
-            self._plan_corrections(changes)
+        changed = [Conflict(change.listed, change.meeting, change) for change in self._compare(known.imported)]
+        for conflict, answer in decide_conflicts(self._meetings, CHANGED, changed):
+            self._follow_answer(conflict, answer)
+        self._plan_similar(known)
+        self._try_corrections()
         withdrawals = [Withdrawal(meeting, listed.row) for listed, meeting in known.cancelled]
         if are_all_compared:
             withdrawals += [Withdrawal(meeting) for meeting in known.vanished]
@@ -114,46 +128,80 @@ class ChangePlanner:
             else:
                 self._leave_alone(listed, meeting)
         changes = []
-        for start in range(0, len(restated), BATCH):
-            for change in find_changes(restated[start : start + BATCH], self._meetings, self._by):
-                if change.parts or change.is_moved:
-                    changes.append(change)
-                else:
-                    self._leave_alone(change.listed, change.meeting)
+        for change in self._find_changes(restated):
+            if change.parts or change.is_moved:
+                changes.append(change)
+            else:
+                self._leave_alone(change.listed, change.meeting)
         return changes
+
+    def _find_changes(self, pairs: Sequence[Pair]) -> Iterator[RecordChange]:
+        for batch in batched(pairs, BATCH, strict=False):
+            yield from find_changes(batch, self._meetings, self._by)
 
     def _leave_alone(self, listed: ListedMeeting, meeting: StoredMeeting) -> None:
         self._result.same.append(listed.row)
         self._result.remembered.append((listed, meeting))
 
-    def _plan_corrections(self, changes: Sequence[RecordChange]) -> None:
-        """Ask whether to correct the records, and sort `changes` into corrections, new records and declined."""
-        question = self._word_correction_question(changes)
-        answer = self._meetings.decide(question, ())
-        for change in changes:
-            if answer == ADD and change.may_be_another:
-                self._result.added.append(change.listed)
-                continue
-            is_wanted = answer == OVERWRITE or (answer in (CORRECT, "") and not change.is_edited)
-            if is_wanted and answer:
-                change.obstacle = self._try_correction(change)
-            if not is_wanted or change.obstacle:
+    def _plan_similar(self, known: Recognition) -> None:
+        """Ask whether the rows that only resemble a record or another row are that meeting, and follow the answers."""
+        conflicts = [Conflict(change.listed, change.meeting, change) for change in self._find_changes(known.similar)]
+        conflicts += starmap(Conflict, known.similar_to_recorded)
+        conflicts += starmap(Conflict, known.twins.items())
+        for conflict, answer in decide_conflicts(self._meetings, AGAIN, conflicts):
+            if answer == ADD or (conflict.change and answer in (CORRECT, OVERWRITE)):
+                self._follow_answer(conflict, answer)
+            elif answer and isinstance(conflict.other, StoredMeeting):
+                known.recorded.append(conflict.listed.row)
+                self._result.declared.append((conflict.listed, conflict.other))
+            elif answer:
+                known.repeated.append(conflict.listed.row)
+        for conflict, answer in decide_conflicts(self._meetings, DECLARED, list(starmap(Conflict, known.declared))):
+            if answer == ADD:
+                self._result.added.append(conflict.listed)
+            else:
+                known.recorded.append(conflict.listed.row)
+
+    def _follow_answer(self, conflict: Conflict, answer: str) -> None:
+        """Plan a new record or a correction for a conflicting row, or decline its change."""
+        change = conflict.change
+        if answer == ADD or change is None:
+            self._result.added.append(conflict.listed)
+        elif not (change.parts or change.is_moved):  # Only the row's number is new.
+            self._leave_alone(change.listed, change.meeting)
+        elif answer == OVERWRITE or (answer in (CORRECT, "") and not change.is_edited):
+            (self._accepted if answer else self._result.corrections).append(change)
+        else:
+            self._result.declined_corrections.append(change)
+
+    def _try_corrections(self) -> None:
+        """Try the accepted changes, and decline those that their records refuse.
+
+        A meeting that moved to another organisation is withdrawn and added again, instead of being corrected.
+        """
+        for batch in batched((change for change in self._accepted if not change.is_moved), BATCH, strict=False):
+            self._find_obstacles(batch)
+        for change in self._accepted:
+            if change.is_moved:
+                change.obstacle = _dry_run(partial(withdraw_unlisted, activity_id=change.meeting.id, by=self._by))
+            if change.obstacle:
                 self._result.declined_corrections.append(change)
                 continue
             self._result.corrections.append(change)
-            if answer and change.is_moved:
+            if change.is_moved:
                 self._result.added.append(change.listed)
-            elif answer and PEOPLE in change.parts:  # A changed attendance raises the same questions as a new row.
+            elif PEOPLE in change.parts:  # A changed attendance raises the same questions as a new row.
                 self._rolls.add_people(change.listed.row, change.listed.record, change.context)
 
-    def _try_correction(self, change: RecordChange) -> str:
-        """Try `change` in a dry run, and return its refusal's message or "".
-
-        A meeting that moved to another organisation is withdrawn instead of corrected.
-        """
-        if change.is_moved:
-            return _dry_run(partial(withdraw_unlisted, activity_id=change.meeting.id, by=self._by))
-        return _dry_run(partial(correct_listed, change=change, by=self._by))
+    def _find_obstacles(self, changes: Sequence[RecordChange]) -> None:
+        """Try `changes` together. If that is refused, divide them until each refusal has found its change."""
+        refusal = _dry_run(partial(correct_listed, changes=changes, by=self._by))
+        if len(changes) == 1:
+            changes[0].obstacle = refusal
+        elif refusal:
+            size = 1 if len(changes) <= SMALL_BATCH else (len(changes) + 1) // 2
+            for part in batched(changes, size, strict=False):
+                self._find_obstacles(part)
 
     def _plan_withdrawals(self, withdrawals: Sequence[Withdrawal]) -> None:
         """Ask whether to withdraw the records, and sort `withdrawals` into accepted and declined."""
@@ -171,22 +219,6 @@ class ChangePlanner:
             else:
                 self._result.declined_withdrawals.append(withdrawal)
 
-    def _word_correction_question(self, changes: Sequence[RecordChange]) -> Question:
-        text = gettext(
-            "This list states some meetings differently from an earlier list. Should their records be corrected? "
-            "An approved record changes only once a reviewer accepts the correction."
-        )
-        options = {CORRECT: gettext("Correct the records")}
-        if any(change.is_edited for change in changes):
-            options[CORRECT] = gettext("Correct them, except those that were changed or withdrawn here")
-        # An API client may give this answer every month, whether or not it makes a difference.
-        if any(change.is_edited for change in changes) or self._meetings.answers.get(CHANGED) == OVERWRITE:
-            options[OVERWRITE] = gettext("Correct all of them, and overwrite what was changed here")
-        options[KEEP] = gettext("Leave the records as they are")
-        if any(change.may_be_another for change in changes):
-            options[ADD] = gettext("Those with another day, kind or organisation are other meetings: add them")
-        return self._build_question(CHANGED, text, [change.meeting for change in changes], options)
-
     def _word_withdrawal_question(self, withdrawals: Sequence[Withdrawal]) -> Question:
         text = gettext(
             "Some meetings of an earlier list are missing from this one, or are left out of it. Should their records "
@@ -198,21 +230,9 @@ class ChangePlanner:
         if has_both or self._meetings.answers.get(GONE) == LEFT_OUT:
             options[LEFT_OUT] = gettext("Withdraw only those whose rows are left out")
         options[KEEP] = gettext("Leave the records as they are")
-        question = self._build_question(GONE, text, [withdrawal.meeting for withdrawal in withdrawals], options)
-        # A user who has just answered that these meetings were not held need not confirm that again.
-        are_cancelled = all(withdrawal.row and withdrawal.row.is_cancelled for withdrawal in withdrawals)
-        return replace(question, usual=WITHDRAW) if are_cancelled and not question.usual else question
-
-    def _build_question(
-        self, key: str, text: str, meetings: Sequence[StoredMeeting], options: Mapping[str, str]
-    ) -> Question:
-        """Build an import question about the stored `meetings`, naming a few of them as examples.
-
-        A web user must answer it. For the API and commands, the default answer leaves all records unchanged.
-        """
+        meetings = (withdrawal.meeting for withdrawal in withdrawals)
         example = name_some([f"{self._names[meeting.organization_id]} {meeting.held_on}" for meeting in meetings], 3)
-        usual = "" if self._by.channel is Channel.WEB else KEEP
-        return Question(key, text, len(meetings), tuple(options.items()), example=example, usual=usual)
+        return Question(GONE, text, len(withdrawals), tuple(options.items()), example=example)
 
 
 def _dry_run(act: Callable[[], None]) -> str:

@@ -20,7 +20,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import list_inputs
-from taizhang.core.models import AuditEntry
+from taizhang.core.language import join_sentences
 from taizhang.domain.imports.cells import shorten_cell
 from taizhang.domain.records.attendance import AttendanceMark, Turnout, calculate_turnout
 from taizhang.domain.records.context import EntryContext
@@ -28,6 +28,7 @@ from taizhang.domain.records.corrections import Correction
 from taizhang.domain.records.differences import load
 from taizhang.domain.records.entry import Headcount, RecordEntry
 from taizhang.domain.records.imports.columns import get_item
+from taizhang.domain.records.imports.edits import WITHDRAWAL, Edit, load_edits
 from taizhang.domain.records.imports.entries import ListedMeeting
 from taizhang.domain.records.imports.kinds import KnownKinds
 from taizhang.domain.records.imports.meeting_list import MeetingList
@@ -37,6 +38,7 @@ from taizhang.domain.records.imports.source_rows import CELL_ITEMS, FIELD_ITEMS,
 from taizhang.domain.records.imports.stored_meetings import StoredMeeting
 from taizhang.domain.records.models import Activity, Attendance
 from taizhang.domain.records.queries import Held
+from taizhang.kernel.errors import N_
 
 PEOPLE = "people"
 # The column items behind each compared part of a record. The Party group belongs to the title.
@@ -60,6 +62,7 @@ class RecordChange:
     parts: list[str] = field(default_factory=list)  # The parts of `entry` that are copied to the stored record.
     descriptions: list[str] = field(default_factory=list)  # The old and the new value of each part, as text.
     is_edited: bool = False  # Whether a user has withdrawn the record, or has edited one of these parts.
+    edits: list[Edit] = field(default_factory=list)  # Who did that, as far as the record's history shows.
     obstacle: str = ""  # Why the correction cannot be made, or "" if it can.
 
     @property
@@ -67,19 +70,20 @@ class RecordChange:
         """Whether the row now names another organisation."""
         return self.listed.owner != self.meeting.organization_id
 
-    @property
-    def may_be_another(self) -> bool:
-        """Whether the row has another day, kind or organisation, and so may be a different meeting."""
-        return self.is_moved or not {"held_on", "starts_at", "institutions"}.isdisjoint(self.parts)
+    def describe_edits(self) -> str:
+        """Say who has changed what the row would overwrite, and why. Return "" if nobody has."""
+        if self.is_edited and not self.edits:
+            return gettext("The record was changed or withdrawn here since.")
+        return join_sentences(*(edit.describe() for edit in dict.fromkeys(self.edits)))
 
 
 @dataclass(slots=True)
 class CurrentRecord:
-    """A stored record with its attendance, its pending correction and the names of all fields ever revised."""
+    """A stored record with its attendance, its pending correction and the changes that people have made."""
 
     activity: Activity
     requested: RecordEntry | None = None
-    revised: set[str] = field(default_factory=set)
+    edits: dict[str, Edit] = field(default_factory=dict)
     marks: list[AttendanceMark] = field(default_factory=list)
     names: dict[UUID, str] = field(default_factory=dict)
 
@@ -92,6 +96,10 @@ class CurrentRecord:
     def turnout(self) -> Turnout:
         """The record's stored attendance marks and headcount."""
         return Turnout(tuple(self.marks), Headcount.of(self.activity))
+
+    def list_edits(self, part: str) -> list[Edit]:
+        """List the changes of people that the record's history shows for `part`."""
+        return [edit for name, edit in self.edits.items() if name in HISTORY_NAMES.get(part, {part})]
 
 
 def list_restated_parts(listed: ListedMeeting, meeting: StoredMeeting) -> list[str]:
@@ -128,7 +136,7 @@ def find_changes(pairs: Sequence[Pair], meetings: MeetingList, by: Actor) -> Ite
     """
     records = _load_records([meeting.id for _listed, meeting in pairs])
     context = EntryContext.load([(listed.record, by) for listed, _meeting in pairs])
-    rolls = RollBuilder(meetings, by)  # The builder's questions are not asked, because the changes may be declined.
+    rolls = RollBuilder(meetings)  # The builder's questions are not asked, because the changes may be declined.
     for listed, meeting in pairs:
         entry = rolls.add_people(replace(listed.row, unstored=[], grounds={}), listed.record, context)
         change = RecordChange(listed, meeting, entry, context)
@@ -137,9 +145,16 @@ def find_changes(pairs: Sequence[Pair], meetings: MeetingList, by: Actor) -> Ite
             if values := _compare_part(part, entry, current, context, listed.kinds):
                 change.parts.append(part)
                 change.descriptions.append(_describe_part(part, *values))
-                change.is_edited |= _is_edited(part, meeting, current)
+                if _is_edited(part, meeting, current):
+                    change.is_edited = True
+                    change.edits += current.list_edits(part)
         # A withdrawal counts as an edit. So does any revision if the row now names another organisation.
-        change.is_edited |= not meeting.is_recorded or (change.is_moved and bool(current.revised))
+        if not meeting.is_recorded:
+            change.is_edited = True
+            change.edits += current.list_edits(WITHDRAWAL)
+        elif change.is_moved and current.edits:
+            change.is_edited = True
+            change.edits += current.edits.values()
         # A different day or kind means a different roll, which is best rebuilt from the row.
         has_other_roll = not {"held_on", "institutions"}.isdisjoint(change.parts)
         has_people = PEOPLE in listed.source_row.hashes and PEOPLE not in change.parts
@@ -149,15 +164,13 @@ def find_changes(pairs: Sequence[Pair], meetings: MeetingList, by: Actor) -> Ite
 
 
 def _load_records(keys: Sequence[UUID]) -> dict[UUID, CurrentRecord]:
-    """Load the records `keys` with their pending corrections, revised fields and attendance."""
+    """Load the records `keys` with their pending corrections, edits and attendance."""
     activities = Activity.objects.filter(pk__in=keys).select_related("chair")
     records = {activity.pk: CurrentRecord(activity) for activity in activities}
     for key, entry in Correction.objects.waiting().filter(activity__in=keys).values_list("activity_id", "entry"):
         records[key].requested = load(RecordEntry, entry)
-    revisions = AuditEntry.objects.filter(subject_id__in=keys, verb="records.revise")
-    for subject_id, details in revisions.values_list("subject_id", "details"):
-        if subject_id is not None:
-            records[subject_id].revised.update(details.get("before", ()))
+    for key, edits in load_edits(keys).items():
+        records[key].edits = edits
     lines = Attendance.objects.filter(activity__in=keys).order_by("person__sort_key")
     for key, name, *values in lines.values_list("activity_id", "person__name", *AttendanceMark._fields):
         mark = AttendanceMark(*values)
@@ -211,17 +224,17 @@ def _write_value(part: str, record: Held, kinds: KnownKinds) -> str:
 
 
 def _describe_part(part: str, old: str, new: str) -> str:
-    labels = {name: gettext(declared.label) for name, declared in list_inputs(RecordEntry).items()}
-    labels |= {"institutions": gettext("Kinds of meetings"), PEOPLE: gettext("Attendance")}
+    labels = {name: declared.label for name, declared in list_inputs(RecordEntry).items()}
+    labels |= {"institutions": N_("Kinds of meetings"), PEOPLE: N_("Attendance")}
     labels |= {"chair": labels["chair_id"], "guests": labels["guest_names"]}
     if old == new:  # The values differ only in details that are not shown.
-        return gettext("{part} changed").format(part=labels[part])
-    return gettext("{part}: {old} → {new}").format(part=labels[part], old=old or "—", new=new or "—")
+        return gettext("{part} changed").format(part=gettext(labels[part]))
+    return gettext("{part}: {old} → {new}").format(part=gettext(labels[part]), old=old or "—", new=new or "—")
 
 
 def _is_edited(part: str, meeting: StoredMeeting, current: CurrentRecord) -> bool:
     """Check whether a user has changed `part` of the record since the earlier list was imported."""
     # Where the earlier row cannot be compared with the record's values, the audit trail shows whether it was edited.
     if part in HISTORY_NAMES or meeting.has_only_key or meeting.source_row is None:
-        return not current.revised.isdisjoint(HISTORY_NAMES.get(part, {part}))
+        return bool(current.list_edits(part))
     return SourceRow.of(current.values, {}).get_part(part) != meeting.source_row.get_part(part)

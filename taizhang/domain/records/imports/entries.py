@@ -5,6 +5,7 @@ Attendance is added later, once the roll of the meeting's day is known.
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from functools import cached_property
 from hashlib import sha256
 from typing import cast
 from uuid import UUID
@@ -14,6 +15,7 @@ from taizhang.domain.records.entry import TOPICS, Headcount, RecordEntry, Record
 from taizhang.domain.records.imports.kinds import KnownKinds
 from taizhang.domain.records.imports.meeting_list import MeetingRow
 from taizhang.domain.records.imports.source_rows import SourceRow
+from taizhang.domain.records.likeness import Agenda
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.meetings.attendees import split_names
 from taizhang.kernel.meetings.kinds import OWN_ENDING
@@ -27,7 +29,7 @@ IDENTIFYING_ITEMS = (
 )
 
 
-@dataclass(eq=False, slots=True)
+@dataclass(eq=False)
 class ListedMeeting:
     """A row of a list of meetings, with the record that it would create, still without attendance."""
 
@@ -37,11 +39,19 @@ class ListedMeeting:
     key: str
     kinds: KnownKinds
 
-    @property
-    def has_own_title(self) -> bool:
-        """Whether the row's title contains more than the meeting's kind and the organisation's name."""
+    @cached_property
+    def agenda(self) -> Agenda:
+        """The row's title and topics. Without topics, a title that names more than kind and branch stands for them."""
         title = self.row.texts.get("title") or self.row.texts.get("subject", "")
-        return bool(title) and self.kinds.reader.says_more(_strip_organization(self.row, title))
+        topics = self.record.topics
+        if title and not topics and self.kinds.reader.says_more(_strip_organization(self.row, title)):
+            topics = [title]
+        return Agenda.of(title, topics)
+
+    @property
+    def mark(self) -> str:
+        """The row's key together with its number, which differ between any two rows that state different meetings."""
+        return self.key + self.number
 
     @property
     def owner(self) -> UUID:
@@ -149,7 +159,7 @@ def _strip_organization(row: MeetingRow, text: str) -> str:
 def _build_key(row: MeetingRow) -> str:
     """Hash the row's organisation, date, kinds and texts into a source key.
 
-    A later import recognises the row by this key, even after its record has been corrected.
+    A later import recognises the row by this key and its number, even after its record has been corrected.
     """
     owner = row.organization.key if row.organization else None
     texts = ["".join(row.texts.get(key, "").split()) for key in IDENTIFYING_ITEMS]

@@ -16,11 +16,11 @@ from uuid import UUID
 
 from django.utils.translation import gettext
 
-from taizhang.core.actor import Actor, Channel
+from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.finder.directory import Directory
-from taizhang.domain.orgs.advisory_locks import AdvisoryLock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import lock_meetings
 from taizhang.domain.records.context import EntryContext
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.imports.changes import ChangePlanner, SourceChanges
@@ -90,9 +90,8 @@ class MeetingPlan:
 def plan_meetings(meetings: MeetingList, where: ImportScope, by: Actor, _lock: bool) -> MeetingPlan:
     """Build the `MeetingPlan` for a list of meetings that has been read.
 
-    A lock serialises concurrent imports, so that they cannot both add the same meeting.
+    The list's organisations are locked, so that two imports cannot both add the same meeting.
     """
-    wait_for_lock(AdvisoryLock.MEETINGS)
     plan = MeetingPlan(meetings, KnownKinds.load(by.on), UUID(meetings.answers["run"]))
     directory = Directory(meetings.today, where)
     plan.names = {one.key: one.name for one in (*directory.by_code.values(), *directory.ended.values()) if one.key}
@@ -101,11 +100,13 @@ def plan_meetings(meetings: MeetingList, where: ImportScope, by: Actor, _lock: b
     build = partial(build_listed, kinds=plan.kinds, source=source, import_id=plan.import_id)
     ready = sorted((row for row in meetings.rows if row.is_ready), key=attrgetter("held_on"))
     left_out = identify_left_out(meetings, plan.kinds, directory)
-    can_ask = by.channel is Channel.WEB
-    plan.known = recognise_meetings(list(map(build, ready)), list(map(build, left_out)), plan.names, can_ask=can_ask)
-    rolls = RollBuilder(meetings, by)
+    listed = list(map(build, ready))
+    cancelled = list(map(build, left_out))
+    lock_meetings({meeting.owner for meeting in (*listed, *cancelled)})
+    plan.known = recognise_meetings(listed, cancelled, plan.names)
+    rolls = RollBuilder(meetings)
     plan.changes = ChangePlanner(meetings, plan.names, rolls, by).plan(plan.known)
-    new = {listed.row: listed.record for listed in (*plan.known.new, *plan.changes.added)}
+    new = {meeting.row: meeting.record for meeting in (*plan.known.new, *plan.changes.added)}
     for rows in _list_batches(new):
         _check_records(plan, [(row, new[row]) for row in rows], rolls, by)
     rolls.ask()

@@ -1,40 +1,36 @@
 """Match the rows of a list of meetings with stored records, and find imported records whose rows are gone.
 
-A row is compared both with the earlier list's row and with the current record, since either may have changed.
-`Likeness` (`likeness.py`) makes that comparison. `recognise_meetings` runs these passes, the strongest evidence first.
-Each sees only the rows that are still unmatched, so their order matters.
+A row and a record are the same meeting only if nothing that they state tells them apart (`likeness.py`).
+`recognise_meetings` pairs them in three passes, each of which sees only what is still unmatched:
 
-1. `match_keys`: the row has the key of an earlier row, which means that it is identical.
-2. `match_surely`: it has an earlier row's number, or its day, kind and time.
-3. `match_days`: any record of that day, even a typed one, has one of its kinds and a similar start.
-4. `match_left_out_and_similar`: it resembles an earlier row in two of day, kind and content.
-5. `match_moved` and `match_numbers_elsewhere`: an earlier list gave it to another organisation.
+1. The row is identical to one of an earlier list.
+2. It surely describes a record: it has its number, or no trait of the two conflicts.
+3. It resembles a record, although a trait conflicts. The importer is asked about these pairs.
 
 The remaining rows are new. For example, a second file repeats a branch's meeting of 3 May, and moves its lecture from
-10 to 12 May. The meeting matches in pass 1, and the lecture in pass 4. Had the file dropped the lecture, its record
-would have vanished, which means that it is reported as missing.
+10 to 12 May. The meeting matches in pass 1, and the lecture in pass 3. Had the file dropped the lecture and kept other
+lectures, its record would have vanished, which means that it is reported as missing.
 
 A number is a meeting's ID in the source system. An owner is the organisation that held it. A file continues an import
-once one of its rows is paired with a record of that import, and the later passes then accept weaker evidence. A file
-covers its owners, from its first month to its last. A left-out row is one that is not to be imported (`left_out.py`).
-On a stored meeting, `is_listed` means that it has been matched, and `free` holds its kinds that no row has used yet.
+once one of its rows surely is a record of that import. A file covers its owners, from its first month to its last. A
+left-out row is one that is not to be imported (`left_out.py`).
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import timedelta
+from functools import cached_property
+from operator import attrgetter
+from typing import NamedTuple
 from uuid import UUID
 
 from taizhang.domain.records.imports.entries import ListedMeeting
-from taizhang.domain.records.imports.likeness import MOST_MOVED, Likeness, starts_alike
+from taizhang.domain.records.imports.likeness import Likeness, Trait, has_other_details
 from taizhang.domain.records.imports.meeting_list import MeetingRow
-from taizhang.domain.records.imports.stored_meetings import (
-    StoredMeeting,
-    describe_older_records,
-    find_jointly_numbered,
-    load_meetings,
-)
+from taizhang.domain.records.imports.repetitions import find_repeated, find_twins
+from taizhang.domain.records.imports.stored_meetings import StoredMeeting, describe_older_records, load_meetings
+from taizhang.domain.records.likeness import MOST_MOVED, NEAR, may_be_moved
 
 Pair = tuple[ListedMeeting, StoredMeeting]
 
@@ -45,16 +41,29 @@ class Recognition:
 
     new: list[ListedMeeting] = field(default_factory=list)
     imported: list[Pair] = field(default_factory=list)  # An earlier list had the row, perhaps with other values.
-    recorded: list[MeetingRow] = field(default_factory=list)  # Another record already covers the same meeting.
+    recorded: list[MeetingRow] = field(default_factory=list)  # A record that the row cannot change has the meeting.
     repeated: list[MeetingRow] = field(default_factory=list)  # This file has the same row above.
     # The rows of `recorded` that match a typed record, which will store the row as its source.
     typed: list[Pair] = field(default_factory=list)
+    # The row may be another meeting. If it is not, it can correct the record only in `similar`.
+    similar: list[Pair] = field(default_factory=list)
+    similar_to_recorded: list[Pair] = field(default_factory=list)
+    twins: dict[ListedMeeting, ListedMeeting] = field(default_factory=dict)  # The row may repeat another of this file.
+    declared: list[Pair] = field(default_factory=list)  # An earlier importer answered that the two are the same.
     cancelled: list[Pair] = field(default_factory=list)  # The row is left out, and an earlier list created its record.
     vanished: list[StoredMeeting] = field(default_factory=list)
 
 
+class Candidate(NamedTuple):
+    """A row, a stored record that it may describe, and their comparison."""
+
+    row: ListedMeeting
+    meeting: StoredMeeting
+    likeness: Likeness
+
+
 def recognise_meetings(
-    listed: Sequence[ListedMeeting], left_out: Sequence[ListedMeeting], scope: Collection[UUID], *, can_ask: bool
+    listed: Sequence[ListedMeeting], left_out: Sequence[ListedMeeting], scope: Collection[UUID]
 ) -> Recognition:
     """Match the `listed` and `left_out` rows of a file with the records of the organisations in `scope`.
 
@@ -62,349 +71,232 @@ def recognise_meetings(
     """
     if not listed and not left_out:
         return Recognition()
-    matcher = MeetingMatcher([*listed, *left_out], scope)
-    others = matcher.match_keys(listed)
-    describe_older_records(matcher.list_unmatched())
-    others = matcher.match_surely(others)
-    others = matcher.match_days(others)
-    others = matcher.match_left_out_and_similar(others, left_out)
-    others = matcher.match_moved(others)
-    matcher.result.new = matcher.match_numbers_elsewhere(others, can_ask=can_ask)
-    matcher.result.vanished = matcher.list_vanished()
-    return matcher.result
+    return MeetingMatcher([*listed, *left_out], scope).match(listed, left_out)
 
 
 class MeetingMatcher:
-    """A matcher that pairs the rows of a list of meetings with stored records, in several passes.
-
-    Each `match_` method returns the rows that are still unmatched.
-    """
+    """A matcher that pairs the rows of a list of meetings with stored records."""
 
     def __init__(self, rows: Sequence[ListedMeeting], scope: Collection[UUID]) -> None:
-        self.result = Recognition()
+        self._result = Recognition()
+        self._paired: set[ListedMeeting] = set()
+        self._continued: set[UUID | None] = set()  # The ids of the imports that this file continues.
         self._owners = {row.owner for row in rows}
         self._kinds = {code for row in rows for code in row.source_row.kinds}
         days = {row.source_row.held_on for row in rows}
         self._first_month = min(days).replace(day=1)
         self._last_month = max(days).replace(day=1)
-        self._contents = Counter((row.owner, row.source_row.content) for row in rows)
-        self._continued: set[UUID] = set()  # The ids of the imports of which this file repeats a row.
         self._numbers = Counter(row.number for row in rows if row.number)
         loaded = load_meetings(self._owners, days, {row.key for row in rows}, set(self._numbers))
         self._stored = [meeting for meeting in loaded if meeting.organization_id in scope]
+        self._rows = rows
+        self._import_sizes = Counter((meeting.organization_id, meeting.import_id) for meeting in self._stored)
 
-    def list_unmatched(self) -> list[StoredMeeting]:
-        """List the records that appeared in an earlier list, and that no row of this file has matched yet."""
-        return [meeting for meeting in self._stored if meeting.key and not meeting.is_listed]
+    @cached_property
+    def _routines(self) -> set[tuple[UUID, frozenset[str], tuple[str, ...]]]:
+        """The topics that an organisation has several times for the same kinds, and so show nothing about a meeting."""
+        listed = Counter((row.owner, row.source_row.kinds, row.agenda.topics) for row in self._rows)
+        stored = Counter((meeting.organization_id, meeting.kinds, meeting.agenda.topics) for meeting in self._stored)
+        return {routine for routine, count in (listed | stored).items() if count > 1 and routine[-1]}
 
-    def match_keys(self, rows: Sequence[ListedMeeting]) -> list[ListedMeeting]:
-        """Match the rows that are identical to a row of an earlier list or of this file, and return the rest."""
-        by_key = {meeting.key: meeting for meeting in self._stored if meeting.key}
-        seen = set()
-        others = []
-        for row in rows:
-            if row.key in seen:
-                self.result.repeated.append(row.row)
-            elif row.key in by_key:
-                self._pair(row, by_key[row.key])
-            else:
-                others.append(row)
-            seen.add(row.key)
-        return others
+    def match(self, listed: Sequence[ListedMeeting], left_out: Sequence[ListedMeeting]) -> Recognition:
+        """Run all passes over the file's rows."""
+        result = self._result
+        repeated = find_repeated(listed)
+        result.repeated = [row.row for row in repeated]
+        self._paired.update(repeated)
+        self._match_identical(listed)
+        describe_older_records([meeting for meeting in self._stored if not meeting.is_listed])
+        for candidate in self._choose(self._list_candidates(listed), self._is_sure):
+            self._pair(candidate.row, candidate.meeting)
+        cancelled = [candidate for candidate in self._list_candidates(left_out) if self._is_cancelled(candidate)]
+        self._continued.update(candidate.meeting.import_id for candidate in cancelled)
+        for candidate in self._choose(self._list_candidates(listed, MOST_MOVED), self._is_similar):
+            self._pair(candidate.row, candidate.meeting, is_sure=self._is_restated(candidate))
 
-    def match_surely(self, rows: Sequence[ListedMeeting]) -> list[ListedMeeting]:
-        """Match the imported `rows` that surely describe a stored record, and return the remaining rows.
-
-        A match is sure if the row has the same ID in the source system, or the same date, kind of meeting and time.
-        """
-        kinds_of_days = defaultdict[tuple[UUID, date], set[str]](set)
-        for row in rows:
-            kinds_of_days[row.owner, row.source_row.held_on] |= row.source_row.kinds
-
-        def is_sure(row: ListedMeeting, meeting: StoredMeeting, likeness: Likeness) -> bool:
-            # A list may have a row for each kind of a combined meeting, or be about one of its kinds only.
-            if row.source_row.kinds < meeting.kinds:
-                has_other_kinds = meeting.kinds <= kinds_of_days[row.owner, meeting.held_on]
-                # If the file has all the kinds, `match_days` matches them singly. Otherwise a row with fewer kinds is a
-                # correction only if its number or a continued import ties it to the record.
-                if has_other_kinds or not (likeness.number or meeting.import_id in self._continued):
-                    return False
-            return self._is_same(meeting, likeness)
-
-        return self._pair_all(rows, self._choose_pairs(rows, is_sure))
-
-    def match_days(self, rows: Sequence[ListedMeeting]) -> list[ListedMeeting]:
-        """Match each imported row to a record of the same day and kind of meeting, and return the remaining rows.
-
-        A record of a combined meeting can match one row for each of its kinds.
-        """
-        by_day = defaultdict[tuple[UUID, date], list[StoredMeeting]](list)
-        for meeting in self._stored:
-            if not meeting.is_recorded:
-                continue
-            # A record may have been moved to another day since its list was imported.
-            for day in {meeting.held_on, meeting.listed_on}:
-                by_day[meeting.organization_id, day].append(meeting)
-        unmatched = []
-        for row in rows:
-            same_day = by_day[row.owner, row.source_row.held_on]
-            fitting = [
-                meeting
-                for meeting in same_day
-                if meeting.free & row.source_row.kinds and starts_alike(meeting.starts_at, row.source_row.starts_at)
-            ]
-            if fitting:
-                self._take_kinds(row, fitting)
-            else:
-                unmatched.append(row)
-        return unmatched
-
-    def match_left_out_and_similar(
-        self, rows: Sequence[ListedMeeting], left_out: Sequence[ListedMeeting]
-    ) -> list[ListedMeeting]:
-        """Match the imported `rows` to similar stored records, and return the rows that remain unmatched.
-
-        The rows that the user `left_out` are then matched too, and their records count as cancelled. A postponed
-        meeting may have both a new and a left-out row. Its record is then corrected, not withdrawn.
-        """
-        cancelled = self._choose_pairs(left_out, lambda _row, meeting, likeness: self._is_same(meeting, likeness))
-        self._continued |= {meeting.import_id for _row, meeting in cancelled if meeting.import_id}
-        pairs = self._choose_pairs(rows, self._is_similar)
-        if not self._continued:
-            pairs = self._filter_conclusive_pairs(pairs)
-        others = self._pair_all(rows, pairs)
-        for row, meeting in cancelled:
-            if meeting.import_id and meeting.is_recorded and not meeting.is_listed:
-                meeting.is_listed = True
-                self.result.cancelled.append((row, meeting))
-        return others
-
-    def match_moved(self, rows: Sequence[ListedMeeting]) -> list[ListedMeeting]:
-        """Match the imported rows that an earlier list assigned to another organisation, and return the remaining rows.
-
-        Many branches hold the same meeting on the same day and number their meetings alike. A row therefore matches
-        only if the other organisation's row is missing from this file.
-        """
-        by_day = defaultdict[date, list[StoredMeeting]](list)
-        vanished = set(self.list_vanished())
-        for meeting in self.list_unmatched():
-            # A numbered record of a continued import qualifies even if the file does not cover its organisation.
-            if meeting in vanished or (meeting.number and meeting.import_id in self._continued and meeting.is_recorded):
-                by_day[meeting.listed_on].append(meeting)
-        others = []
-        for row in rows:
-            candidates = by_day[row.source_row.held_on]
-            moved = next((meeting for meeting in candidates if _is_moved(row, meeting, meeting in vanished)), None)
-            if moved is None:
-                others.append(row)
-            else:
-                candidates.remove(moved)
-                self._pair(row, moved)
-        return others
-
-    def match_numbers_elsewhere(self, rows: Sequence[ListedMeeting], *, can_ask: bool) -> list[ListedMeeting]:
-        """Match imported rows to other organisations' records with the same source ID, and return the remaining rows.
-
-        Exactly one record must have the ID. This works even if the file repeats no row of an earlier list. However, two
-        branches may use the same IDs in their own lists. If the user cannot be asked (`can_ask`), the earlier list must
-        therefore show that its IDs are unique across organisations.
-        """
-        pairs = self._pair_by_unique_number(rows)
-        if pairs and not can_ask:
-            import_ids = {meeting.import_id for _row, meeting in pairs if meeting.import_id}
-            jointly_numbered = find_jointly_numbered(import_ids)
-            pairs = [(row, meeting) for row, meeting in pairs if meeting.import_id in jointly_numbered]
-        # `_pair` is not used, because such a row does not show that the file continues the earlier list.
-        for _row, meeting in pairs:
+        # Left-out rows come last. A postponed meeting may have a new row too, and is then corrected, not withdrawn.
+        for row, meeting, _likeness in self._choose(cancelled, lambda candidate: not candidate.meeting.is_listed):
             meeting.is_listed = True
-        self.result.imported += pairs
-        paired = {row for row, _meeting in pairs}
-        return [row for row in rows if row not in paired]
+            self._paired.add(row)
+            result.cancelled.append((row, meeting))
+        unmatched = [row for row in listed if row not in self._paired]
+        matched = self._paired.difference(repeated)
+        result.twins = find_twins(unmatched, (row for row in listed if row in matched))
+        result.new = [row for row in unmatched if row not in result.twins]
+        result.vanished = list(filter(self._has_vanished, self._stored)) if self._continued else []
+        return result
 
-    def _pair_by_unique_number(self, rows: Sequence[ListedMeeting]) -> list[Pair]:
-        """Pair `rows` with similar imported records of other organisations that have the same, unique source number."""
-        by_number = self._index_unique_numbers()
-        pairs = []
-        for row in rows:
-            meeting = by_number.get(row.number)
-            if meeting is None or meeting.organization_id == row.owner:
-                continue
-            if Likeness.of(row, meeting).is_moved_by_number:
-                pairs.append((row, meeting))
-        return pairs
+    def _match_identical(self, rows: Sequence[ListedMeeting]) -> None:
+        """Pair the rows that an earlier list had. If only the number differs, the importer is asked."""
+        by_key = defaultdict[str, list[StoredMeeting]](list)
+        by_mark = defaultdict[str, list[StoredMeeting]](list)
+        for meeting in sorted(self._stored, key=attrgetter("is_recorded"), reverse=True):
+            by_key[meeting.key].append(meeting)
+            for mark in meeting.other_rows:
+                by_mark[mark].append(meeting)
 
-    def _index_unique_numbers(self) -> dict[str, StoredMeeting]:
-        """Index the unmatched imported records whose source number occurs once among records and once in the file."""
-        stored_counts = Counter(meeting.number for meeting in self._stored if meeting.is_recorded)
-        by_number = {}
-        for meeting in self.list_unmatched():
-            is_unique = stored_counts[meeting.number] == self._numbers[meeting.number] == 1
-            if meeting.import_id and meeting.is_recorded and is_unique:
-                by_number[meeting.number] = meeting
-        return by_number
+        def find_unlisted(row: ListedMeeting) -> list[StoredMeeting]:
+            return [meeting for meeting in by_key.get(row.key, ()) if not meeting.is_listed]
 
-    def list_vanished(self) -> list[StoredMeeting]:
-        """List the previously imported records that this file should contain but does not.
+        for row in self._list_unpaired(rows):
+            if same := [meeting for meeting in find_unlisted(row) if meeting.number == row.number]:
+                self._pair(row, same[0])
+        for row in self._list_unpaired(rows):
+            if declared := [meeting for meeting in by_mark.get(row.mark, ()) if _is_free(meeting, row)]:
+                self._take(row, declared[0])
+                self._result.declared.append((row, declared[0]))
+            elif alike := find_unlisted(row):
+                self._pair(row, alike[0], is_sure=not (row.number and alike[0].number))
 
-        The list is empty unless the file repeats rows of an earlier import, and so is a later version of that list.
+    def _list_unpaired(self, rows: Sequence[ListedMeeting]) -> list[ListedMeeting]:
+        return [row for row in rows if row not in self._paired]
+
+    def _list_candidates(self, rows: Sequence[ListedMeeting], days: int = 0) -> list[Candidate]:
+        """Compare the unpaired `rows` with the records that they may describe, and return the best matches first.
+
+        These records have the row's number, or are at most `days` away. With `days`, the same content is enough too.
         """
-        if not self._continued:
+        unpaired = self._list_unpaired(rows)
+        if not unpaired:
             return []
-        vanished = []
-        for meeting in self.list_unmatched():
-            # A record of another import is missed too, provided that this file lists all of its kinds.
-            is_of_this_list = meeting.import_id in self._continued or meeting.kinds <= self._kinds
-            if meeting.import_id and meeting.is_recorded and is_of_this_list and self._is_covered(meeting):
-                vanished.append(meeting)
-        return vanished
+        index = self._index_free()
+        candidates: list[Candidate] = []
+        for row in unpaired:
+            meetings = list(index[None].get(row.number, ()))
+            if own := index.get(row.owner):
+                meetings += (meeting for sign in _list_signs(row, days) for meeting in own.get(sign, ()))
+            candidates += (Candidate(row, meeting, Likeness.of(row, meeting)) for meeting in dict.fromkeys(meetings))
+        return sorted(candidates, key=lambda candidate: candidate.likeness.rank, reverse=True)
 
-    def _filter_conclusive_pairs(self, pairs: Sequence[Pair]) -> list[Pair]:
-        """Keep those `pairs` of an imported row and a similar stored record that are surely the same meeting.
+    def _index_free(self) -> defaultdict[UUID | None, defaultdict[object, list[StoredMeeting]]]:
+        """Index the records that a row can still match by organisation, and then by days, number and content.
 
-        This is needed if the file repeats no row of an earlier list, because it may then hold only new meetings. An
-        organisation's pairs are kept only if they account for all its imported records in the file's months and kinds
-        of meeting. A pair whose kinds differ may come from an unrelated list, so it is kept only if the organisation
-        has no unmatched record from that record's import.
+        Under None are the imported records whose number is unique, both among the records and in the file. These are
+        found even if the row names another organisation.
         """
-        # Content that recurs in the file does not show which of its meetings has been moved.
-        pairs = [(row, meeting) for row, meeting in pairs if self._contents[row.owner, row.source_row.content] == 1]
-        incomplete_owners, incomplete_imports = self._find_incomplete({meeting for _row, meeting in pairs})
-        conclusive = []
-        for row, meeting in pairs:
-            if row.owner in incomplete_owners:
-                continue
-            shares_kind = not row.source_row.kinds.isdisjoint(meeting.kinds)
-            if shares_kind or (row.owner, meeting.import_id) not in incomplete_imports:
-                conclusive.append((row, meeting))
-        return conclusive
+        numbers = Counter(meeting.number for meeting in self._stored if meeting.is_recorded)
+        index = defaultdict[UUID | None, defaultdict[object, list[StoredMeeting]]](lambda: defaultdict(list))
+        for meeting in (meeting for meeting in self._stored if meeting.free):
+            content = meeting.source_row.content if meeting.source_row else ""
+            for sign in filter(None, {meeting.held_on, meeting.listed_on, meeting.number, content}):
+                index[meeting.organization_id][sign].append(meeting)
+            is_unique = numbers[meeting.number] == self._numbers[meeting.number] == 1
+            if is_unique and meeting.import_id and meeting.is_recorded:
+                index[None][meeting.number].append(meeting)
+        return index
 
-    def _find_incomplete(self, paired: set[StoredMeeting]) -> tuple[set[UUID], set[tuple[UUID, UUID | None]]]:
-        """Find the organisations that have previously imported records which are neither matched nor in `paired`.
+    def _choose(self, candidates: Sequence[Candidate], fits: Callable[[Candidate], bool]) -> Iterator[Candidate]:
+        """Yield the `candidates` that fit, and whose row and record are still free when their turn comes."""
+        for candidate in candidates:
+            if candidate.row not in self._paired and _is_free(candidate.meeting, candidate.row) and fits(candidate):
+                yield candidate
 
-        Return two sets. The first has the IDs of the organisations with such a record in the file's months and kinds of
-        meeting. The second has an (organisation ID, import ID) pair for every such record.
+    def _is_sure(self, candidate: Candidate) -> bool:
+        """Check whether the row surely describes the record.
+
+        A row that cannot correct the record must not contradict it either, because its values would be lost.
         """
-        owners = set()
-        imports = set()
-        for meeting in self.list_unmatched():
-            if not meeting.is_recorded or meeting in paired:
-                continue
-            if self._is_covered(meeting) and meeting.kinds & self._kinds:
-                owners.add(meeting.organization_id)
-            imports.add((meeting.organization_id, meeting.import_id))
-        return owners, imports
+        row, meeting, likeness = candidate
+        has_number = likeness.shares_number(is_covered=self._is_covered(meeting))
+        if not self._can_correct(row, meeting):
+            return not likeness.conflicts and (has_number or not has_other_details(row, meeting))
+        if not has_number:
+            return not likeness.conflicts
+        is_one_change = len(likeness.conflicts) <= 1 and Trait.ORGANIZATION not in likeness.conflicts
+        return is_one_change or meeting.import_id in self._continued
+
+    def _is_similar(self, candidate: Candidate) -> bool:
+        """Check whether the row may describe the record, although something tells them apart."""
+        row, meeting, likeness = candidate
+        conflicts = likeness.conflicts
+        is_covered = self._is_covered(meeting)
+        if likeness.shares_number(is_covered=is_covered):
+            return True
+        if conflicts & {Trait.ORGANIZATION, Trait.GROUP}:
+            return False
+        is_replaced = meeting.import_id in self._continued and Trait.NUMBER not in conflicts
+        if Trait.KINDS in conflicts:
+            # Lists of one kind each may well have the same topic on one day.
+            is_only_record = self._import_sizes[meeting.organization_id, meeting.import_id] == 1
+            is_missed = meeting.import_id is not None and (is_only_record or meeting.kinds <= self._kinds)
+            return len(conflicts) == 1 and (is_replaced or (is_missed and Trait.TOPICS in likeness.agreements))
+        if is_replaced and likeness.days_apart <= NEAR:
+            return True
+        if Trait.DAY not in conflicts:
+            return len(conflicts) <= 1
+
+        is_routine = (row.owner, row.source_row.kinds, row.agenda.topics) in self._routines
+        has_same_topics = None if is_routine and likeness.has_same_topics else likeness.has_same_topics
+        if has_same_topics is None and (Trait.NUMBER in conflicts or not is_covered):
+            return False
+        is_replaced_here = is_replaced and is_covered and bool(has_same_topics)
+        return is_replaced_here or may_be_moved(likeness.days_apart, has_same_topics)
+
+    def _is_restated(self, candidate: Candidate) -> bool:
+        """Check whether a similar row takes the place of the record's own row, in a later version of its list."""
+        row, meeting, likeness = candidate
+        is_one_change = len(likeness.conflicts) == 1 and Trait.NUMBER not in likeness.conflicts
+        return is_one_change and meeting.import_id in self._continued and self._can_correct(row, meeting)
+
+    def _is_cancelled(self, candidate: Candidate) -> bool:
+        """Check whether a left-out row describes an imported record. Its topics may have given way to a remark."""
+        meeting = candidate.meeting
+        is_same = candidate.likeness.conflicts <= {Trait.TOPICS} or self._is_sure(candidate)
+        return is_same and meeting.import_id is not None and meeting.is_recorded and not meeting.is_listed
+
+    def _can_correct(self, row: ListedMeeting, meeting: StoredMeeting) -> bool:
+        """Check whether `row` stands for the whole of an imported record. A list never changes a typed one.
+
+        A list may have a row for each kind of a combined meeting, or be about one of its kinds only. A row with fewer
+        kinds therefore corrects the record only if its key, its number or a continued import ties it to that.
+        """
+        if meeting.import_id is None or meeting.is_listed:
+            return False
+        is_tied = row.key == meeting.key or (row.number and row.number == meeting.number)
+        return bool(is_tied) or meeting.import_id in self._continued or not row.source_row.kinds < meeting.kinds
 
     def _is_covered(self, meeting: StoredMeeting) -> bool:
         """Check whether the file spans the organisation and month of `meeting`."""
         month = meeting.listed_on.replace(day=1)
         return meeting.organization_id in self._owners and self._first_month <= month <= self._last_month
 
-    def _is_same(self, meeting: StoredMeeting, likeness: Likeness) -> bool:
-        return likeness.is_same_occasion or likeness.is_same_by_number(is_covered=self._is_covered(meeting))
+    def _has_vanished(self, meeting: StoredMeeting) -> bool:
+        """Check whether the file lacks an imported record, although it has its organisation, month and kinds."""
+        is_missing = bool(meeting.import_id and meeting.key) and meeting.is_recorded and not meeting.is_listed
+        return is_missing and meeting.kinds <= self._kinds and self._is_covered(meeting)
 
-    def _is_similar(self, _row: ListedMeeting, meeting: StoredMeeting, likeness: Likeness) -> bool:
-        """Check whether an imported row resembles the stored `meeting`, given their `likeness`.
-
-        The file must cover the meeting's organisation and month. If the file is a later version of the meeting's own
-        list, a close date is enough instead.
-        """
-        is_continued = meeting.import_id in self._continued
-        is_in_view = self._is_covered(meeting) or (is_continued and likeness.is_near)
-        return is_in_view and likeness.is_similar(is_continued=is_continued)
-
-    def _choose_pairs(
-        self, rows: Sequence[ListedMeeting], fits: Callable[[ListedMeeting, StoredMeeting, Likeness], bool]
-    ) -> list[Pair]:
-        """Pair `rows` with unmatched records of the same organisation for which `fits` is true, best match first."""
-        if not rows:
-            return []
-        index = self._index_unmatched()
-        ranked = []
-        for row in rows:
-            if row.owner not in index:
-                continue
-            meetings_by_key = index[row.owner]
-            candidates = (meeting for key in self._list_lookup_keys(row) for meeting in meetings_by_key.get(key, ()))
-            for meeting in dict.fromkeys(candidates):
-                likeness = Likeness.of(row, meeting)
-                if fits(row, meeting, likeness):
-                    ranked.append((likeness.rank, row, meeting))
-
-        # Each row and each record belongs to at most one pair.
-        pairs = []
-        taken: set[object] = set()
-        for _rank, row, meeting in sorted(ranked, key=lambda candidate: candidate[0], reverse=True):
-            if taken.isdisjoint((row, meeting)):
-                taken.update((row, meeting))
-                pairs.append((row, meeting))
-        return pairs
-
-    def _index_unmatched(self) -> defaultdict[UUID, defaultdict[object, list[StoredMeeting]]]:
-        """Index the unmatched records by organisation, and then by their days, source number and content hash."""
-        index = defaultdict[UUID, defaultdict[object, list[StoredMeeting]]](lambda: defaultdict(list))
-        for meeting in self.list_unmatched():
-            content = meeting.source_row.content if meeting.source_row else ""
-            for key in filter(None, {meeting.held_on, meeting.listed_on, meeting.number, content}):
-                index[meeting.organization_id][key].append(meeting)
-        return index
-
-    def _list_lookup_keys(self, row: ListedMeeting) -> Iterator[object]:
-        """Yield the keys for finding the stored record of an imported `row`: its number, content and nearby days.
-
-        The content is not used if the file has it more than once for the same organisation.
-        """
-        yield row.number
-        if self._contents[row.owner, row.source_row.content] == 1:
-            yield row.source_row.content
-        for days in range(-MOST_MOVED, MOST_MOVED + 1):
-            yield row.source_row.held_on + timedelta(days=days)
-
-    def _pair_all(self, rows: Sequence[ListedMeeting], pairs: Sequence[Pair]) -> list[ListedMeeting]:
-        for row, meeting in pairs:
-            self._pair(row, meeting)
-        paired = {row for row, _meeting in pairs}
-        return [row for row in rows if row not in paired]
-
-    def _pair(self, row: ListedMeeting, meeting: StoredMeeting) -> None:
-        """Match `row` with `meeting`, which is either a record typed by hand or one from an earlier import."""
-        meeting.is_listed = True
-        # A typed record is only linked to the row, and not changed by it. Further rows may match its other kinds.
-        if meeting.import_id is None:
-            meeting.free -= row.source_row.kinds
-            row.row.unstored += [] if row.source_row.kinds <= meeting.kinds else ["kinds"]
-            self.result.recorded.append(row.row)
-            self.result.typed.append((row, meeting))
-        else:
-            meeting.free.clear()
+    def _pair(self, row: ListedMeeting, meeting: StoredMeeting, *, is_sure: bool = True) -> None:
+        """Match `row` with `meeting`, and add the pair to its group of the result."""
+        result = self._result
+        can_correct = self._can_correct(row, meeting)
+        if not is_sure:
+            (result.similar if can_correct else result.similar_to_recorded).append((row, meeting))
+        elif can_correct:
             self._continued.add(meeting.import_id)
-            self.result.imported.append((row, meeting))
+            result.imported.append((row, meeting))
+        else:
+            result.recorded.append(row.row)
+            is_own_row = meeting.source_row is None or not row.source_row.kinds.isdisjoint(meeting.source_row.kinds)
+            if meeting.import_id is None and is_own_row and not meeting.is_listed:
+                result.typed.append((row, meeting))
+        self._take(row, meeting)
+        if can_correct:
+            meeting.free.clear()
 
-    def _take_kinds(self, row: ListedMeeting, fitting: Sequence[StoredMeeting]) -> None:
-        """Mark the imported `row` as already recorded, and match each of its kinds of meeting to a `fitting` record.
-
-        Kinds are matched one by one, because a list may have a separate row for each kind of a combined meeting.
-        """
-        self.result.recorded.append(row.row)
-        if fitting[0].import_id is None and not fitting[0].is_listed:
-            self.result.typed.append((row, fitting[0]))
-        for code in row.row.kinds:
-            if meeting := next((meeting for meeting in fitting if code in meeting.free), None):
-                meeting.free.remove(code)
-                meeting.is_listed = True
-            elif not any(code in meeting.kinds for meeting in fitting):
-                row.row.unstored.append("kinds")
+    def _take(self, row: ListedMeeting, meeting: StoredMeeting) -> None:
+        self._paired.add(row)
+        meeting.is_listed = True
+        meeting.free -= row.source_row.kinds
 
 
-def _is_moved(row: ListedMeeting, meeting: StoredMeeting, has_vanished: bool) -> bool:
-    """Check whether the imported `row` is the stored `meeting`, now listed under another organisation.
+def _is_free(meeting: StoredMeeting, row: ListedMeeting) -> bool:
+    """Check whether `meeting` has no row yet, or is a combined meeting that has none for a kind of `row`."""
+    return not meeting.is_listed or not meeting.free.isdisjoint(row.source_row.kinds)
 
-    `has_vanished` means that the meeting's earlier row is missing from this file. If both have the same source ID, they
-    must share a kind, and either have the same content or `has_vanished` must be true. Otherwise `has_vanished` must be
-    true, and they must agree in day, kind, time and content.
-    """
-    if row.owner == meeting.organization_id:
-        return False
-    likeness = Likeness.of(row, meeting)
-    if likeness.number:
-        return likeness.kinds and (has_vanished or likeness.content)
-    return has_vanished and likeness.is_same_occasion and likeness.content and not likeness.other_number
+
+def _list_signs(row: ListedMeeting, days: int) -> Iterator[object]:
+    yield row.number
+    if days:
+        yield row.source_row.content
+    for offset in range(-days, days + 1):
+        yield row.source_row.held_on + timedelta(days=offset)

@@ -43,7 +43,7 @@ def list_results(plan: MeetingPlan) -> Iterator[ResultLine]:
         yield _build_withdrawal_line(plan, withdrawal, Effect.UNCHANGED, sheets)
     known = (
         (gettext("An earlier list had this meeting."), plan.changes.same),
-        (gettext("A record of this day and kind exists already."), plan.known.recorded),
+        (gettext("This meeting is recorded already."), plan.known.recorded),
         (gettext("This list has the same row above."), plan.known.repeated),
     )
     for ground, rows in known:
@@ -74,7 +74,7 @@ def _explain_change(change: RecordChange) -> str:
     else:
         ground = gettext("It resembles the meeting of {day} in an earlier list.").format(day=meeting.listed_on)
     if change.is_edited:
-        return join_sentences(ground, gettext("The record was changed or withdrawn here since."))
+        return join_sentences(ground, change.describe_edits())
     if meeting.state == State.APPROVED and not change.is_moved:
         return join_sentences(ground, gettext("The approved record changes once a reviewer accepts the correction."))
     return ground

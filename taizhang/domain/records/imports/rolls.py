@@ -1,9 +1,9 @@
 """Add the chair and attendance to an imported record: by name, as numbers only, or as unknown.
 
 `RollBuilder.add_people` first tries to match the row's names with the roll, the people entitled to attend. Otherwise it
-stores a headcount, and checks that it is plausible. `ask` later raises one question for each kind of problem. A
-stranger is a name that is neither on the roll nor marked as a guest. `row.unstored` lists the cells that could not be
-stored as written.
+stores a headcount, unless its numbers contradict each other. `ask` later raises one question for each kind of
+problem. A stranger is a name that is neither on the roll nor marked as a guest. `row.unstored` lists the cells that
+could not be stored as written.
 
 Attendance is stored by name if all of these hold:
 
@@ -24,7 +24,6 @@ from uuid import UUID
 
 from django.utils.translation import get_language, gettext
 
-from taizhang.core.actor import Actor, Channel
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.orgs.kind_rules import BRANCHES
@@ -78,9 +77,8 @@ class RollMatch:
 class RollBuilder:
     """A builder that adds chair and attendance to imported records, and collects questions about unclear rows."""
 
-    def __init__(self, meetings: MeetingList, by: Actor) -> None:
+    def __init__(self, meetings: MeetingList) -> None:
         self._meetings = meetings
-        self._by = by
         self._unclear = defaultdict[str, list[MeetingRow]](list)
         self._strangers: dict[str, None] = {}
         self._unlikely: list[str] = []  # Descriptions of the rows with unlikely numbers.
@@ -111,26 +109,29 @@ class RollBuilder:
         """Add one question to the list of meetings for each kind of unclear attendance that was collected."""
         for key, rows in self._unclear.items():
             if key == UNLIKELY:
-                self._meetings.ask(_word_unlikely_question(self._unlikely, self._by), rows)
+                self._meetings.ask(_word_unlikely_question(self._unlikely), rows)
             else:
                 self._meetings.ask(_word_question(key, rows, list(self._strangers)), rows)
 
     def _check_numbers(self, row: MeetingRow, record: RecordEntry, context: EntryContext) -> RecordEntry:
         """Check the headcount of `record` for implausible numbers, and return the record to store.
 
-        Implausible numbers are flagged in its origin, or dropped if the user chose that.
+        Contradictory numbers are dropped. Others that are implausible are flagged in its origin, or dropped if the user
+        chose that.
         """
-        attended, expected = record.headcount or Headcount()
+        attended, expected = headcount = record.headcount or Headcount()
+        if headcount.is_contradictory:
+            row.grounds["attended"] = gettext("more came than were expected")
+            return _drop_numbers(row, record)
         if not attended or record.origin is None or not (reason := _explain_unlikely(record, context)):
             return record
         row.grounds["attended"] = reason
         answer = self._meetings.answers.get(UNLIKELY)
         if answer == UNKNOWN:
-            row.unstored += ["attended", "expected"]
-            return replace(record, headcount=Headcount())
+            return _drop_numbers(row, record)
         if answer != KEEP:
             self._unclear[UNLIKELY].append(row)
-            self._unlikely.append(_describe_unlikely(row, Headcount(attended, expected), reason))
+            self._unlikely.append(_describe_unlikely(row, headcount, reason))
         return replace(record, origin=replace(record.origin, unlikely_headcount=[attended, expected or 0]))
 
     def _name_roll(
@@ -192,7 +193,8 @@ class RollBuilder:
     ) -> Headcount:
         """Return the numbers attended and expected for an imported meeting whose attendance is not stored by name.
 
-        If the row lacks the number expected, it is taken from the roster only if the user chose that option.
+        If the row lacks the number expected, it is taken from the roster only if the user chose that option, and
+        if the roster has enough people.
         """
         attended = _count_names(present, record, context) if stated.attended is None else stated.attended
         if attended is None:
@@ -203,7 +205,8 @@ class RollBuilder:
         answer = self._meetings.answers.get(EXPECTED)
         if answer not in (BY_ROSTER, UNKNOWN):
             self._unclear[EXPECTED].append(row)
-        return Headcount(attended, context.roll(record).expected if answer == BY_ROSTER else None)
+        by_roster = Headcount(attended, context.roll(record).expected)
+        return by_roster if answer == BY_ROSTER and not by_roster.is_contradictory else Headcount(attended)
 
 
 def describe_attendance(turnout: Turnout, people: Mapping[UUID, str]) -> str:
@@ -272,6 +275,11 @@ def _read_numbers(row: MeetingRow, present: Attendees) -> Headcount:
     return Headcount(present.attended if attended_cell.attended is None else attended_cell.attended, expected)
 
 
+def _drop_numbers(row: MeetingRow, record: RecordEntry) -> RecordEntry:
+    row.unstored += ["attended", "expected"]
+    return replace(record, headcount=Headcount())
+
+
 def _explain_unlikely(record: RecordEntry, context: EntryContext) -> str:
     """Return why the headcount of `record` is implausible, or "" if it is plausible.
 
@@ -279,8 +287,6 @@ def _explain_unlikely(record: RecordEntry, context: EntryContext) -> str:
     limit, because it may invite the members of its branches.
     """
     attended, expected = record.headcount or Headcount()
-    if attended and expected and attended > expected:
-        return gettext("more came than were expected")
     branch_size = _count_branch_members(record, context)
     if not branch_size or not context.asked(record).roll:
         return ""
@@ -448,7 +454,7 @@ def _describe_unlikely(row: MeetingRow, headcount: Headcount, reason: str) -> st
     return text.format(organization=name, day=row.held_on, numbers=_describe_headcount(headcount), reason=reason)
 
 
-def _word_unlikely_question(descriptions: Sequence[str], by: Actor) -> Question:
+def _word_unlikely_question(descriptions: Sequence[str]) -> Question:
     text = gettext(
         "These numbers of participants are unlikely: {meetings}. If they are typing errors, correct the file. "
         "Attendance that is not recorded can cost points in the assessment."
@@ -457,7 +463,7 @@ def _word_unlikely_question(descriptions: Sequence[str], by: Actor) -> Question:
         (UNKNOWN, gettext("Store their attendance as not recorded")),
         (KEEP, gettext("Store the numbers; the reviewer must check these records")),
     )
-    return Question(UNLIKELY, text, len(descriptions), options, usual="" if by.channel is Channel.WEB else KEEP)
+    return Question(UNLIKELY, text, len(descriptions), options)
 
 
 def _word_question(key: str, rows: Sequence[MeetingRow], strangers: Sequence[str]) -> Question:

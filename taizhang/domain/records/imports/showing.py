@@ -55,7 +55,7 @@ def describe_plan(plan: MeetingPlan) -> Iterator[str]:
             [change.listed.row for change in plan.changes.declined_corrections],
         ),
         (
-            gettext("Recorded already for the same day and kind, and left as they are: {count} (row {rows})."),
+            gettext("Recorded already, and left as they are: {count} (row {rows})."),
             plan.known.recorded,
         ),
         (gettext("Repeated in this file, and stored once: {count} (row {rows})."), plan.known.repeated),

@@ -1,24 +1,31 @@
 """Load the records with which the rows of a list are compared, in a fixed number of queries."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, time, timedelta
+from functools import cached_property
+from typing import Any, Self
 from uuid import UUID
 
-from django.db.models import Count, F, Q
+from django.db.models import Q
 
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.records.imports.source_rows import FIELD_ITEMS, SourceRow
+from taizhang.domain.records.likeness import Agenda
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import RECORDED_STATES
 
 MARGIN = timedelta(days=62)  # A record may have been moved this far from the days of its list.
+OTHER_ROWS = "other_rows"  # The key in `Activity.source_row` under which `StoredMeeting.other_rows` is stored.
 COLUMNS = (
-    *("id", "organization_id", "held_on", "starts_at", "institutions", "submission__state"),
+    *("id", "organization_id", "held_on", "starts_at", "ends_at", "institutions", "submission__state"),
+    *("title", "topics", "place", "lecturer", "chair__name", "chair_name", "present", "attended"),
     *("import_id", "source_key", "source_number", "source_row"),
 )
 
 
-@dataclass(eq=False, slots=True)
+@dataclass(eq=False, kw_only=True)
 class StoredMeeting:
     """A stored record with the row from which it was last imported, loaded for matching with a new list.
 
@@ -29,16 +36,56 @@ class StoredMeeting:
     organization_id: UUID
     held_on: date
     starts_at: time | None
+    ends_at: time | None
     kinds: frozenset[str]
     state: str
+    title: str
+    topics: list[str]
+    place: str
+    lecturer: str
+    chair: str
+    counts: set[int]  # How many came, with and without those who were not expected. It is empty if that is unknown.
     import_id: UUID | None
     key: str
     number: str
     source_row: SourceRow | None
+    # The marks of further rows that an importer declared to be this meeting, each with the ID of that import.
+    other_rows: dict[str, str]
     free: set[str]  # The kinds of the record that no row of the file has matched yet.
     # Whether an older version imported the record, so that `source_row` can only describe its current values.
     has_only_key: bool
     is_listed: bool = False  # Whether a row of the file has been matched with this record.
+
+    @classmethod
+    def of(cls, values: Mapping[str, Any]) -> Self:
+        """Build the meeting from the `values` of a record's `COLUMNS`."""
+        stored_row = values["source_row"] or {}
+        source_row = SourceRow.load(stored_row) if "day" in stored_row else None
+        copied = ("id", "organization_id", "held_on", "starts_at", "ends_at", "title", "topics", "place", "lecturer")
+        return cls(
+            **{name: values[name] for name in copied},
+            kinds=frozenset(values["institutions"]),
+            state=values["submission__state"],
+            chair=values["chair__name"] or values["chair_name"],
+            counts={values["present"], values["attended"]} - {0},
+            import_id=values["import_id"],
+            key=values["source_key"],
+            number=values["source_number"],
+            source_row=source_row,
+            other_rows=stored_row.get(OTHER_ROWS, {}),
+            free=set(values["institutions"]),
+            has_only_key=bool(values["source_key"]) and source_row is None,
+        )
+
+    def build_source_columns(self) -> Activity:
+        """Build an unsaved record that has only the id and what is known about the rows of this meeting."""
+        stored_row = self.source_row.dump() if self.source_row and not self.has_only_key else {}
+        stored_row |= {OTHER_ROWS: self.other_rows} if self.other_rows else {}
+        return Activity(pk=self.id, source_key=self.key, source_number=self.number, source_row=stored_row)
+
+    @cached_property
+    def agenda(self) -> Agenda:
+        return Agenda.of(self.title, self.topics)
 
     @property
     def is_recorded(self) -> bool:
@@ -65,27 +112,20 @@ def load_meetings(
     if numbers:
         # The second condition lets the query use the partial index.
         is_wanted |= Q(source_number__in=numbers, source_number__gt="")
-    rows = Activity.objects.filter(is_wanted).order_by("starts_at", "id").values_list(*COLUMNS)
-    meetings = []
-    for key, owner, day, starts_at, kinds, state, import_id, source_key, number, stored_row in rows.iterator():
-        if state in RECORDED_STATES or (source_key and import_id):
-            source_row = SourceRow.load(stored_row) if stored_row else None
-            place = (key, owner, day, starts_at, frozenset(kinds), state)
-            origin = (import_id, source_key, number, source_row)
-            meetings.append(
-                StoredMeeting(*place, *origin, set(kinds), has_only_key=bool(source_key and not stored_row))
-            )
+    rows = Activity.objects.filter(is_wanted).order_by("starts_at", "id").values(*COLUMNS)
+    loaded = map(StoredMeeting.of, rows.iterator())
+    meetings = [meeting for meeting in loaded if meeting.is_recorded or (meeting.key and meeting.import_id)]
+    _forget_undone_answers([meeting for meeting in meetings if meeting.other_rows])
     return meetings
 
 
-def find_jointly_numbered(import_ids: Collection[UUID]) -> set[UUID]:
-    """Return the imports among `import_ids` whose source numbers are unique across several organisations."""
-    records = Activity.objects.filter(import_id__in=import_ids, source_number__gt="").order_by().values("import_id")
-    counts = records.annotate(
-        owners=Count("organization", distinct=True), different=Count("source_number", distinct=True), rows=Count("pk")
-    )
-    joint = counts.filter(owners__gt=1, different=F("rows")).values_list("import_id", flat=True)
-    return {import_id for import_id in joint if import_id}
+def _forget_undone_answers(meetings: Sequence[StoredMeeting]) -> None:
+    """Remove the `other_rows` whose import was undone, so that they must be decided again."""
+    import_ids = {import_id for meeting in meetings for import_id in meeting.other_rows.values()}
+    applied = ImportRun.objects.filter(pk__in=import_ids, state=ImportState.APPLIED)
+    applied_ids = set(map(str, applied.values_list("pk", flat=True)))
+    for meeting in meetings:
+        meeting.other_rows = {mark: key for mark, key in meeting.other_rows.items() if key in applied_ids}
 
 
 def describe_older_records(meetings: Sequence[StoredMeeting]) -> None:

@@ -38,7 +38,7 @@ from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import leave_out_sealed, require_unsealed
 from taizhang.domain.duties.timeliness import select_recording_deadline
-from taizhang.domain.orgs.advisory_locks import AdvisoryLock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import AdvisoryLock, lock_meetings, wait_for_lock
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.orgs.waiting import find_current_offices
 from taizhang.domain.records.actions.correcting import CORRECTION_REASON
@@ -100,7 +100,7 @@ def judge_batch(
 
     `organization_ids` limits a verdict on an import to some of its organisations.
     """
-    _lock_verdicts()
+    _lock_verdicts(batch)
     reason = _read_reason(entry)
     current = _load_again(batch, by)
     if not batches.leave_out_own([current], by.person_id, by.on):
@@ -120,7 +120,7 @@ def withdraw_batch_verdict(*, look: QuarterLook, party_id: UUID | None = None, b
     For an import, `party_id` limits the withdrawal to one organisation, or to the organisations that one office
     reviews.
     """
-    _lock_verdicts()
+    _lock_verdicts(look)
     look = QuarterLook.objects.get(pk=look.pk)
     require_not_withdrawn(look)
     if not may_withdraw(look, by.person_id):
@@ -519,9 +519,15 @@ def _close_obsolete_objections(looks: Sequence[QuarterLook], by: Actor) -> None:
         waiting.filter(pk=objection.pk).update(answered_at=by.at, answered_by_name=by.name, upheld=is_upheld)
 
 
-def _lock_verdicts() -> None:
-    """Take the locks for giving a verdict, which exclude other verdicts, imports and the locking of a period."""
-    wait_for_lock(AdvisoryLock.MEETINGS)
+def _lock_verdicts(subject: Batch | QuarterLook) -> None:
+    """Exclude other verdicts and imports for the organisations of a batch or a verdict, and the locking of a period."""
+    organization_ids = set() if isinstance(subject, ImportBatch) else {subject.organization_id}
+    if not isinstance(subject, QuarterBatch) and subject.import_id:
+        records = find_records_changed_by_import(subject.import_id).order_by()
+        organization_ids.update(records.values_list("organization", flat=True).distinct())
+        for coverage in Coverage.objects.filter(import_id=subject.import_id):
+            organization_ids.update(coverage.organization_ids)
+    lock_meetings(organization_ids)
     wait_for_lock(AdvisoryLock.SEALS, shared=True)
 
 

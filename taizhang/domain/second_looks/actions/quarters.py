@@ -14,7 +14,7 @@ from taizhang.domain.cases.models import BatchAnswer, QuarterLook, Verdict
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import require_unsealed
-from taizhang.domain.orgs.advisory_locks import AdvisoryLock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import AdvisoryLock, lock_meetings, wait_for_lock
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.waiting import find_current_offices
 from taizhang.domain.records.models import Activity
@@ -103,7 +103,7 @@ def _lock_quarter(organization_id: UUID, quarter: Period, by: Actor) -> Organiza
 
     Refuse if the quarter's results are locked, or if `by` entered any of its records.
     """
-    wait_for_lock(AdvisoryLock.MEETINGS)  # Verdicts on batches hold this lock too.
+    lock_meetings([organization_id])  # Verdicts on batches hold this lock too.
     wait_for_lock(AdvisoryLock.SEALS, shared=True)
     organization = Organization.objects.select_for_update(no_key=True).get(pk=organization_id)
     require_unsealed([Duty(organization=organization, due_on=quarter.last)])

@@ -1,15 +1,20 @@
 """Imported meetings are added once, pass the rules of typed records, and can be withdrawn again."""
 
+from contextlib import closing
 from dataclasses import replace
 from datetime import UTC, date, datetime, time
 
 import pytest
+from django.db import connections
 from django.db.models import Sum
 
+from taizhang.config.repairs.headcounts import clear_contradictory_counts
+from taizhang.core.actor import system_actor
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs import advisory_locks
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.imports import approve_imported, decide_entry_days
@@ -49,12 +54,13 @@ def lock_april(town, by):
 
 def test_a_meeting_that_was_typed_or_imported_before_is_recognised(town):
     gathering(town, "L05", of=town.second, by=town.other_secretary, starts_at=time(19))
-    gathering(town, "L05", "L04", starts_at=time(9))
-    rows = [meeting(开始时间="9:30"), meeting(会议类型="党课、党员大会"), meeting(开始时间="19:00", 议题="夜校")]
+    gathering(town, "L05", "L04", starts_at=time(9), topics=["学习党章", "交流发言"])
+    rows = [meeting(开始时间="9:30"), meeting(会议类型="党课"), meeting(开始时间="19:00", 议题="夜校")]
+    (question,) = offer([meeting(会议类型="党课、党员大会")], town.by).run.open_questions
+    assert (question["key"], list(dict(question["options"]))) == ("again", ["keep", "add"])
     run = take(rows, town.by)
     assert (run.added, run.unchanged) == (1, 2)
     assert Activity.objects.get(import_id=run.pk).topics == ["夜校"]
-    assert run.because.startswith("Row 3: not imported as written: 会议类型.")
 
     # A longer file adds only what is new, and nothing that was withdrawn.
     withdraw_record(activity=Activity.objects.get(import_id=run.pk), by=actor(town.secretary, town.by.at))
@@ -117,6 +123,34 @@ def test_a_locked_period_is_asked_about_and_keeps_what_rests_on_an_import(town):
     assert take(rows, later, locked="-").added == 1
     with refused("duties.sealed"):
         undo_import(run=run, by=town.above)
+
+
+def test_an_upgrade_makes_contradictory_counts_unknown_outside_locked_periods(town):
+    counts = {"应到人数": 9, "实到人数": 9}
+    take([APRIL | counts], town.by)
+    run = take([meeting(**counts), meeting(会议类型="党课", 召开日期="2018-05-02", **counts)], town.by)
+    Activity.objects.filter(institutions=["L05"]).update(attended=45)
+    lock_april(town, town.above.later(AUGUST))
+    clear_contradictory_counts(by=system_actor(AUGUST))
+    assert [record.numbers for record in Activity.objects.order_by("held_on")] == [(9, 9, 45), (9, 9, 9), (None,) * 3]
+    undo_import(run=run, by=town.above)
+
+
+def test_an_import_waits_only_for_one_of_the_same_branch_and_says_so(town, monkeypatch):
+    monkeypatch.setattr(advisory_locks, "LONGEST_WAIT", "50ms")
+    other = connections.create_connection("default")
+    with closing(other):
+        other.set_autocommit(False)
+        with monkeypatch.context() as patch:
+            patch.setattr(advisory_locks, "connection", other)
+            advisory_locks.lock_meetings([town.first.pk])
+        assert offer([meeting(党组织名称="汇金社区第二支部")], town.by).run.added == 1
+        with refused("imports.busy"):
+            offer([meeting()], town.by)
+        # A list of very many branches locks the whole district.
+        monkeypatch.setattr(advisory_locks, "MOST_LOCKED", 0)
+        with refused("imports.busy"):
+            offer([meeting(党组织名称="汇金社区第二支部")], town.by)
 
 
 def test_undoing_withdraws_also_approved_records_and_lets_the_file_come_again(town):

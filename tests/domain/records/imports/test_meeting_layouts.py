@@ -238,23 +238,23 @@ def test_names_that_disagree_with_the_roster_are_asked_about(town):
 
 
 def test_unlikely_numbers_are_asked_about_and_make_a_record_doubtful_or_are_not_stored(town):
-    numbers = [(9, 10), (90, 8), ("", 80), (1, 1), (9, 9), (16, 8)]  # The roster has nine members.
+    numbers = [(9, 10), (90, 8), ("", 80), (1, 1), (9, 9), (16, 8), ("", 11)]  # The roster has nine members.
     rows = [
         meeting(召开日期=f"2018-05-0{day}", 应到人数=expected, 实到人数=attended)
         for day, (expected, attended) in enumerate(numbers, start=1)
     ]
-    assert list_questions(offer(rows, town.by)) == {"roll:unlikely": 4}
-    (question,) = offer(rows[:1], town.by).run.open_questions
-    assert "汇金社区第一支部 on 2018-05-01: 10 of 9 present" in question["text"]
-    take(rows[:1], replace(town.by, channel=Channel.API))
+    assert list_questions(offer(rows, replace(town.by, channel=Channel.API))) == {"roll:unlikely": 3}
+    (question,) = offer(rows[:2], town.by).run.open_questions
+    assert "汇金社区第一支部 on 2018-05-02: 8 of 90 present" in question["text"]
     take(rows[:2], town.by, {"roll:unlikely": "keep"})
-    take(rows, town.by, {"roll:unlikely": "unknown"})
-    assert list_records("attended") == [(10,), (8,), (0,), (0,), (9,), (8,)]
-    assert Activity.objects.filter(roll=RollKind.UNKNOWN).count() == 2
+    take(rows, town.by, {"roll:unlikely": "unknown", "roll:expected": "roster"})
+    assert list_records("attended") == [(0,), (8,), (0,), (0,), (9,), (8,), (11,)]
+    assert Activity.objects.filter(roll=RollKind.UNKNOWN).count() == 3
+    assert Activity.objects.get(attended=11).numbers.expected is None
     doubtful = [
         record for record in Activity.objects.all() if "records.unlikely-numbers" in find_doubt_codes(record.pk)
     ]
-    assert sorted(record.held_on.day for record in doubtful) == [1, 2]
+    assert sorted(record.held_on.day for record in doubtful) == [2]
 
 
 def test_a_file_without_meetings_asks_for_its_headings(town):
