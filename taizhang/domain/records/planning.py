@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from datetime import date, time
+from datetime import date, time, timedelta
 from typing import Annotated
 from uuid import UUID
 
@@ -15,6 +15,8 @@ from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.models import Membership, Post
 from taizhang.domain.records.attendance import ROLL, is_committee_meeting
+from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.likeness import MOST_MOVED, Agenda, may_be_moved
 from taizhang.domain.records.models import GatheringPlan, GatheringPlanQuerySet
 from taizhang.kernel.errors import N_
 from taizhang.kernel.ids import uuid7
@@ -56,6 +58,27 @@ def find_member_plans(person_id: UUID, rules: PackRules | None, on: date) -> Gat
     closed = Q(institutions__overlap=_list_roll_codes(rules, committee=True))
     public = Q(institutions__overlap=_list_roll_codes(rules, committee=False))
     return GatheringPlan.objects.filter(~closed | public | Exists(seats), organization__in=branches)
+
+
+def find_moved_plans(entry: RecordEntry) -> list[GatheringPlan]:
+    """Find the unrecorded plans for another day that the new record `entry` may carry out.
+
+    There are none if the record was begun from a plan, or if a plan for its own day awaits it.
+    """
+    margin = timedelta(days=MOST_MOVED)
+    plans = GatheringPlan.objects.unrecorded().filter(
+        organization=entry.organization_id,
+        institutions__overlap=list(entry.institutions),
+        day__range=(entry.held_on - margin, entry.held_on + margin),
+    )
+    agenda = Agenda.of(entry.title, entry.topics)
+    moved = []
+    for plan in plans:
+        if plan.reserved_id == entry.id or plan.day == entry.held_on:
+            return []
+        if may_be_moved(abs(plan.day - entry.held_on).days, agenda.compare(Agenda.of(plan.theme, [plan.theme]))):
+            moved.append(plan)
+    return moved
 
 
 def _list_roll_codes(rules: PackRules | None, *, committee: bool) -> list[str]:

@@ -191,6 +191,7 @@ starts:
   - records.choose_begun_treatment
   - records.import_meetings
   - records.plan_gathering
+  - records.record_moved_plan
   - records.request_correction
   - records.revise_record
   - records.submit_record

@@ -1,4 +1,4 @@
-"""Actions that announce a gathering, and change, cancel or restore the announcement."""
+"""Actions that announce a gathering, and change, cancel, restore or carry out the announcement."""
 
 from datetime import date
 from typing import Any
@@ -13,8 +13,9 @@ from taizhang.domain.duties.actions.issue import AHEAD
 from taizhang.domain.duties.packs import pack_in_force
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.records.actions.records import compare_snapshots
-from taizhang.domain.records.models import GatheringPlan
+from taizhang.domain.records.actions.records import compare_snapshots, submit_record
+from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.models import Activity, GatheringPlan
 from taizhang.domain.records.planning import PlanEntry, name_kinds
 from taizhang.kernel.errors import N_, Refused
 
@@ -76,6 +77,16 @@ def restore_plan(*, plan: GatheringPlan, by: Actor) -> GatheringPlan:
         _check_kinds(plan)
         _save(plan, "gatherings.restore", by, {})
     return plan
+
+
+@action
+def record_moved_plan(*, plan: GatheringPlan, entry: RecordEntry, by: Actor) -> Activity:
+    """Submit the record of a gathering that was announced for another day, and move `plan` to the record's day."""
+    plan = _lock_unrecorded(plan)
+    before = _take_snapshot(plan)
+    plan.day = entry.held_on
+    _save(plan, "gatherings.change", by, compare_snapshots(before, _take_snapshot(plan)))
+    return submit_record(entry=entry, by=by)
 
 
 def _lock_unrecorded(plan: GatheringPlan) -> GatheringPlan:

@@ -32,11 +32,12 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.completion import is_completable
 from taizhang.domain.records.actions.corrections import request_correction
 from taizhang.domain.records.actions.evidence import get_served_path
+from taizhang.domain.records.actions.planning import record_moved_plan
 from taizhang.domain.records.actions.records import REVISABLE, revise_record, submit_record, withdraw_record
 from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.corrections import OPEN_STATES
 from taizhang.domain.records.entry import RecordEntry
-from taizhang.domain.records.models import Activity, ActivityQuerySet, Evidence
+from taizhang.domain.records.models import Activity, ActivityQuerySet, Evidence, GatheringPlan
 from taizhang.domain.reports.fields.scope import DocumentSubject
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
@@ -69,6 +70,7 @@ from taizhang.web.records.lookups import (
     read_id,
     record_not_found,
 )
+from taizhang.web.records.moved_plans import INPUT, PlanQuestion
 from taizhang.web.records.notes import collect_notes
 from taizhang.web.records.part_inputs import RecordPart
 from taizhang.web.records.parts import KINDS, PARTS
@@ -282,6 +284,9 @@ def _submit_merged(request: PageRequest, sheet: FormPage, *, key: UUID) -> HttpR
     merges += [merge_record(sheet, sheet.revises, sheet.typed.data)] if sheet.revises else []
     if sheet.is_roll_unseen:
         sheet.typed.wrong.setdefault("roll", []).append(gettext("Check the roll, and mark who was absent."))
+    question = PlanQuestion.of(sheet)
+    if question.is_open:
+        sheet.typed.wrong[INPUT] = [gettext("A similar gathering was planned for another day. Say whether this is it.")]
     if any(edit.conflicts for edit in merges):
         # Nothing is saved while there are conflicts. Parsing errors are shown only beside other errors.
         sheet.typed.checked = bool(sheet.typed.wrong)
@@ -289,12 +294,12 @@ def _submit_merged(request: PageRequest, sheet: FormPage, *, key: UUID) -> HttpR
         # A form for a new record was submitted twice if an active record already has its ID.
         again = prepare_all(Activity).then(ActivityQuerySet.active).filter(pk=sheet.id).exists() and not sheet.revises
         try:
-            activity = _save(sheet, sheet.entry)
+            activity = _save(sheet, sheet.entry, question.chosen)
         except Refused as refusal:
             sheet.typed.add_refusals(_problems(sheet, refusal))
         else:
             return _redirect_to_record(request, sheet, activity, again=again)
-    context = sheet.context(opened=effort_marker(sheet), edits=merges)
+    context = sheet.context(opened=effort_marker(sheet), edits=merges, plan_question=question)
     if sheet.part and _has_errors_only_in(sheet.part, sheet.typed):
         return render_page(request, PART_FORM, context, status=422)
     # The whole form is shown, also if the page of a single part has errors outside that part.
@@ -307,12 +312,14 @@ def _has_errors_only_in(part: RecordPart, typed: FormData) -> bool:
     return all(name in ("", "because") or part.owns(name) for name, _text in typed.list_errors())
 
 
-def _save(sheet: FormPage, entry: RecordEntry) -> Activity:
+def _save(sheet: FormPage, entry: RecordEntry, moved_plan: GatheringPlan | None) -> Activity:
     """Submit a new record, revise an existing one or request its correction, and return the record.
 
     The action is the one for which the form was opened, even if the record has been reviewed since.
     """
     by = sheet.request.by
+    if moved_plan:
+        return record_moved_plan(plan=moved_plan, entry=entry, by=by)
     if sheet.revises and sheet.typed.text("correction"):
         correction = request_correction(entry=entry, because=sheet.typed.text("because"), by=by)
         show_message(

@@ -15,6 +15,7 @@ from tests.support.factories import duties, feeds
 from tests.support.factories.records import gathering_plan
 from tests.support.scenarios.district import MOMENT, gathering
 from tests.web.records.calendar.helpers import cell, read
+from tests.web.records.helpers import typed
 
 pytestmark = pytest.mark.slow
 NEW = "/calendar/plans/new/?organization=HJ1"
@@ -124,6 +125,23 @@ def test_on_its_day_it_becomes_the_record_once_with_the_leave_on_the_roll(signed
     assert f"plan={plan.pk}" not in read(secretary, "/")
     secretary.post(f"/calendar/plans/{plan.pk}/cancellation/")
     assert GatheringPlan.objects.active().count() == 2
+
+
+def test_the_form_asks_whether_a_similar_gathering_of_another_day_is_the_planned_one(signed_in, cast):
+    plan = gathering_plan(cast.first, day=date(2018, 5, 21))
+    form = "/records/new/?organization=HJ1"
+    secretary = signed_in("secretary")
+    assert secretary.post(form, typed(title="清扫街道", topics="清扫街道")).status_code == 303
+    alike = typed(held_on="2018-05-15", topics=plan.theme)
+    question = secretary.post(form, alike)
+    assert question.status_code == 422
+    assert re.findall('name="planned" value="([^"]+)"', question.text) == [str(plan.pk), "another"]
+    secretary.post(form, {**alike, "planned": "another"})
+    assert (Activity.objects.count(), GatheringPlan.objects.unrecorded().count()) == (2, 1)
+
+    moved = typed(held_on="2018-05-14", topics=plan.theme, planned=plan.pk)
+    assert [secretary.post(form, moved).status_code for _click in range(2)] == [303, 303]
+    assert str(GatheringPlan.objects.with_record().get().record_id) == moved["id"]
 
 
 def test_a_record_entered_in_another_way_settles_the_plan_but_that_of_another_plan_does_not(cast):
