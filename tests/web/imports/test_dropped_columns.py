@@ -81,7 +81,7 @@ def test_a_program_must_answer_too(town):
         import_runs.apply_in_transaction(run=run, where=WholeTree(), by=SEED)
     import_runs.apply_in_transaction(run=send(**{"leave-out": "keep"}), where=WholeTree(), by=SEED)
     assert "未完成" not in str(ImportRun.objects.get(state="applied").questions)
-    left_out = send(**{"leave-out": code})
+    left_out = send(**{"leave-out": code, "gone": "keep"})
     assert (left_out.added, left_out.unchanged, left_out.refused, left_out.open_questions) == (0, 0, [], [])
     with refused("imports.correction"):
         send(**{"leave-out": "未完成"})
