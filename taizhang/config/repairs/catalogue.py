@@ -6,6 +6,7 @@ with `makemigrations --empty`.
 
 from taizhang.config.repairs.definitions import Repair
 from taizhang.config.repairs.files import clear_cache, erase_originals
+from taizhang.config.repairs.headcounts import clear_contradictory_counts
 from taizhang.config.repairs.points import reverse_doubted_points
 from taizhang.core.stored_faults import note_stored_faults
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
@@ -22,6 +23,7 @@ from taizhang.modules.dues.actions.records import update_stale_records
 
 # Earlier versions noted no pending repairs, so one of their upgrades may have stopped before any of these.
 FORMAT_26 = ("notices", "0017_links_to_removed_pages")
+FORMAT_27 = ("orgs", "0020_imported_rows")
 REPAIRS = (
     Repair("originals of pictures", erase_originals, before=FORMAT_26),
     Repair("cached searches", clear_cache, before=FORMAT_26),
@@ -31,12 +33,13 @@ REPAIRS = (
     Repair("people of applications", link_stored_applicants, before=FORMAT_26),
     Repair("repeated demands", merge_demands, before=FORMAT_26),
     Repair("duties of undone imports", delete_uncovered_duties, before=FORMAT_26),
-    Repair("kept duties of undone imports", delete_kept_duties, before=FORMAT_26),
-    Repair("corrections of revoked verdicts", note_kept_corrections, before=FORMAT_26),
-    Repair("explanations without a waiver", reopen_stored_explanations, before=FORMAT_26),
-    Repair("contradicted grades", note_contradicted_grades, before=FORMAT_26),
+    Repair("kept duties of undone imports", delete_kept_duties, before=FORMAT_27),
+    Repair("corrections of revoked verdicts", note_kept_corrections, before=FORMAT_27),
+    Repair("explanations without a waiver", reopen_stored_explanations, before=FORMAT_27),
+    Repair("contradicted grades", note_contradicted_grades, before=FORMAT_27),
     Repair("sums of dues", update_stale_records, before=FORMAT_26),
     Repair("baseless vetoes", lift_stored_vetoes, before=FORMAT_26),
     Repair("outdated results", update_outdated_marks, before=FORMAT_26),
     Repair("faults for the office", note_stored_faults, before=FORMAT_26),
+    Repair("contradictory counts", clear_contradictory_counts, before=FORMAT_27),
 )

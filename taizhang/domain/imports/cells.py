@@ -297,6 +297,8 @@ def _sheets(tables: Sequence[Table], sheets: Sequence[Sheet]) -> Iterator[str]:
     if read and others:
         text = gettext("Only “%(name)s” is read. Not read: %(others)s.")
         yield text % {"name": _joined(read), "others": "、".join(others)}
+    text = gettext("The sheet “%(name)s” is not read, as it has too many rows or columns.")
+    yield from (text % {"name": sheet.name} for sheet in sheets if sheet.is_oversized)
 
 
 def _joined(sheets: Iterable[Sheet]) -> str:

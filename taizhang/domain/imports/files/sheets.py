@@ -5,8 +5,6 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
 
-from django.utils.translation import gettext
-
 from taizhang.core.import_questions import Answers, answers_of
 from taizhang.domain.imports.files import sheet_cache
 from taizhang.domain.imports.files.storage import unpack_files
@@ -27,12 +25,6 @@ def load_sheets(path: Path, answers: Answers, file: str = "") -> list[Sheet]:
     if answers.get(HIDDEN) == IMPORT:
         sheets = [replace(sheet, hidden_rows=frozenset()) for sheet in sheets]
     return correct_sheets(sheets, answers_of(file, answers))
-
-
-def describe_oversized_sheets(sheets: Sequence[Sheet]) -> Iterator[str]:
-    """Yield a note for each hidden sheet, or sheet of instructions, that was too large to be read."""
-    text = gettext("The sheet “%(name)s” is not read, as it has too many rows or columns.")
-    return (text % {"name": sheet.name} for sheet in sheets if sheet.is_oversized)
 
 
 @contextmanager

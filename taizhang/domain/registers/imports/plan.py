@@ -21,7 +21,6 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.doubts import report_doubts
 from taizhang.core.import_questions import Fault
 from taizhang.domain.imports.cells import ImportScope, describe_reading
-from taizhang.domain.imports.files.sheets import describe_oversized_sheets
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -154,7 +153,6 @@ def plan_entries(reading: EntryReading, where: ImportScope, by: Actor, _lock: bo
         plan = replace(plan, reading=plan.reading.add(about_codes))
     report_doubts(import_rules.find_doubts(definition, _list_new_values(plan), reading.today))
     notes = describe_reading([plan.mark_unused_columns(part) for part in range(len(rules))], reading.sheets)
-    notes += tuple(describe_oversized_sheets(reading.sheets))
     opened_on, about_years = place_late_rows(plan.reading, definition, (change.typed for change in plan.added))
     return replace(plan, reading=plan.reading.add([*about_years, *notes]), opened_on=opened_on)
 

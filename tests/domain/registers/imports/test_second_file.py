@@ -5,7 +5,6 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.core.actor import Channel
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
