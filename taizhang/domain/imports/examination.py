@@ -33,6 +33,7 @@ from taizhang.domain.imports.files.sheets import load_sheets, open_files
 from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.imports.results import ResultLine
 from taizhang.domain.imports.table_views import TableView
+from taizhang.domain.orgs.advisory_locks import limit_waiting
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet
@@ -141,7 +142,7 @@ class Examiner:
 
         The caller must roll back if there are any.
         """
-        with collect_doubts() as doubts:
+        with collect_doubts() as doubts, limit_waiting():
             written = _write_file(self.kind, reading, self.where, self.by, step)
         with limit_analysis(self.path):
             return self._check(written, doubts)

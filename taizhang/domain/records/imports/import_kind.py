@@ -11,7 +11,6 @@ from taizhang.domain.access.staffing import REVIEWING_ROLES
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.imports.table_views import list_meanings
-from taizhang.domain.orgs.advisory_locks import limit_waiting
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.records.actions.coverage import complete_covered, store_coverage
@@ -73,14 +72,12 @@ def recall_answers(by: Actor) -> Answers:
     }
 
 
-@limit_waiting()
 def _plan(meetings: MeetingList, where: ImportScope, by: Actor, lock: bool) -> MeetingPlan:
     plan = plan_meetings(meetings, where, by, lock)
     meetings.remarks[:0] = describe_plan(plan)
     return plan
 
 
-@limit_waiting()
 def _write(plan: MeetingPlan, by: Actor, step: Step) -> ImportSummary:
     if not plan.reading.is_blocked:
         apply_source_changes(changes=plan.changes, import_id=plan.import_id, by=by)
