@@ -23,6 +23,6 @@ def build_changed_refusal(rule: str, assessment: Assessment, by: Actor) -> Refus
     )
     is_counted = Q(*(Q(subject_id__in=rows.values("pk")) for rows in sources), _connector=Q.OR)
     entries = AuditEntry.objects.none() if by.seen is None else AuditEntry.objects.filter(number__gt=by.seen)
-    keys = set(entries.filter(is_counted).values_list("subject_id", flat=True))
+    keys = set(filter(None, entries.filter(is_counted).values_list("subject_id", flat=True)))
     remedy = N_("Check the list of changes again, then confirm it.")
     return Unseen(keys, by, rule=rule, remedy=remedy, code="assessments.effects-changed")

@@ -6,6 +6,7 @@ whose attendance a revision changes are compared.
 
 from collections.abc import Iterator, Mapping
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
@@ -59,7 +60,7 @@ def _select_contradicted(appraisal: Appraisal, *revisions: Revision) -> QuerySet
     record = appraisal.activity
     if record.roll != RollKind.NAMED:
         return appraisal.lines.none()
-    revised = {key for revision in revisions for key in _list_revised_people(revision)}
+    revised = {UUID(key) for revision in revisions for key in _list_revised_people(revision)}
     was_present = Q(person__in=record.attendances.filter(presence=Presence.PRESENT).values("person"))
     return appraisal.lines.filter(was_present ^ Q(takes_part=True), person__in=revised)
 

@@ -56,7 +56,11 @@ USES = {
         "domain/access/actions/links.py": "derive_key",
         "domain/ballots/codes.py": "blind_index",
         "domain/cases/queries.py": "INDEX_KEY blind_index",
+        "domain/imports/comparison.py": "calculate_index",
         "modules/exams/slips.py": "blind_index",
+    },
+    "it no longer matches what the last import brought, so the next asks before it replaces the value": {
+        "domain/imports/rosters/corrections.py": "blind_index"
     },
     "it is deleted": {"domain/access/attempts.py": "salted_hmac", "domain/access/sessions.py": "get_session_auth_hash"},
     "it signs a cache, which is not used without a valid signature": {
