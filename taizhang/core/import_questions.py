@@ -10,6 +10,7 @@ from taizhang.kernel.errors import Refused
 
 Answers = Mapping[str, str]  # Keyed by the question's key.
 LEAVE_EMPTY = "-"  # The answer that a cell's value means nothing, so that the field stays empty.
+HIDDEN = "hidden"  # The key of the question whether the hidden rows of all files are imported.
 REMEMBERED = "remembered "  # The prefix of the corrections that an applied import stores for the next file.
 OF_FILE = " › "  # Separates a file's name from a question's key, when an import has several files.
 

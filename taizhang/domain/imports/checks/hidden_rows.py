@@ -4,9 +4,8 @@ from collections.abc import Iterable, Iterator
 
 from django.utils.translation import gettext
 
-from taizhang.core.import_questions import Answers, Question
+from taizhang.core.import_questions import HIDDEN, Answers, Question
 from taizhang.domain.imports.cells import format_row_numbers, name_some
-from taizhang.domain.imports.files.sheets import HIDDEN
 from taizhang.domain.imports.table_views import TableView
 from taizhang.kernel.tables.cells import filled
 from taizhang.kernel.tables.corrections import IMPORT, SKIP

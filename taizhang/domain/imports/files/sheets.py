@@ -5,15 +5,13 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
 
-from taizhang.core.import_questions import Answers, answers_of
+from taizhang.core.import_questions import HIDDEN, Answers, answers_of
 from taizhang.domain.imports.files import sheet_cache
 from taizhang.domain.imports.files.storage import unpack_files
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.corrections import IMPORT, correct_sheets
 from taizhang.kernel.tables.files import read_sheets
-
-HIDDEN = "hidden"  # The key of the question whether the hidden rows of all files are imported.
 
 
 def load_sheets(path: Path, answers: Answers, file: str = "") -> list[Sheet]:
