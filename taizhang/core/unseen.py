@@ -26,8 +26,6 @@ from taizhang.core.verification.audit_trail import Probe
 from taizhang.kernel.errors import N_, Refused
 
 UNSEEN = "actions.unseen"
-RULE = N_("This changed after you opened it, so nothing was saved.")
-REMEDY = N_("Look at it as it is now, and then decide again.")
 # These entries change nothing on which anybody decides.
 HARMLESS_VERBS = (*LOOKS, "accounts.namesakes", "accounts.renew", "archives.download", "exams.print_slips")
 _IS_UNSEEN = "number > %s AND number <> ALL(%s::bigint[]) AND verb NOT LIKE 'access.%%' AND verb <> ALL(%s)"
@@ -45,10 +43,13 @@ _describe: ContextVar[Describe | None] = ContextVar("who describes unseen change
 class Unseen(Refused):
     """The refusal of an action that rests on the rows `keys`, of which at least one has changed."""
 
-    def __init__(
-        self, keys: Collection[UUID], by: Actor, *, rule: str = RULE, remedy: str = REMEDY, code: str = UNSEEN
-    ) -> None:
-        super().__init__(rule, remedy, code=code)
+    def __init__(self, keys: Collection[UUID], by: Actor, worded_like: Refused | None = None) -> None:
+        refusal = worded_like or Refused(
+            N_("This changed after you opened it, so nothing was saved."),
+            N_("Look at it as it is now, and then decide again."),
+            code=UNSEEN,
+        )
+        super().__init__(refusal.rule, refusal.remedy, code=refusal.code)
         self.keys = keys
         self.by = by
 

@@ -16,10 +16,10 @@ from tests.support.factories import orgs
 
 pytestmark = pytest.mark.slow
 PAPER = (
-    *("一、单选题", "1．支部书记由谁选举（ B ）。", "A．上级　　B．党员大会"),
+    *("一、单选题", "1．支部书记由（ B ）选举。", "A．上级　　B．党员大会"),
     *("二、判断题", "1．党龄从转正之日算起。（√）"),
 )
-ELECTED = {"kind": "one", "text": "支部书记由谁选举。", "options": ["上级", "党员大会"], "answers": ["B"]}
+ELECTED = {"kind": "one", "text": "支部书记由____选举。", "options": ["上级", "党员大会"], "answers": ["B"]}
 COUNTED = {"kind": "true_false", "text": "党龄从转正之日算起。", "options": [], "answers": [True]}
 
 
@@ -40,7 +40,7 @@ def workbook(folder: Path) -> Path:
     book = Workbook()
     for row in (
         ("题目", "A", "B", "答案"),
-        ("支部书记由谁选举。", "上级", "党员大会", "B"),
+        ("支部书记由____选举。", "上级", "党员大会", "B"),
         ("党龄从转正之日算起。", None, None, "对"),
     ):
         book.active.append(row)
@@ -49,13 +49,13 @@ def workbook(folder: Path) -> Path:
 
 
 def table_in_text(folder: Path) -> Path:
-    rows = ("题目\t选项\t答案", "支部书记由谁选举。\tA.上级 B.党员大会\tB", "党龄从转正之日算起。\t\t√")
+    rows = ("题目\t选项\t答案", "支部书记由____选举。\tA.上级 B.党员大会\tB", "党龄从转正之日算起。\t\t√")
     (folder / "题库.txt").write_text("\r\n".join(rows), "utf-16")
     return folder / "题库.txt"
 
 
 def commas(folder: Path) -> Path:
-    rows = ("题干,选项A,选项B,答案", "支部书记由谁选举。,上级,党员大会,B", "党龄从转正之日算起。,,,T")
+    rows = ("题干,选项A,选项B,答案", "支部书记由____选举。,上级,党员大会,B", "党龄从转正之日算起。,,,T")
     (folder / "题库.csv").write_text("\r\n".join(rows), "gbk")
     return folder / "题库.csv"
 

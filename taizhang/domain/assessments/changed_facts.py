@@ -25,4 +25,4 @@ def build_changed_refusal(rule: str, assessment: Assessment, by: Actor) -> Refus
     entries = AuditEntry.objects.none() if by.seen is None else AuditEntry.objects.filter(number__gt=by.seen)
     keys = set(filter(None, entries.filter(is_counted).values_list("subject_id", flat=True)))
     remedy = N_("Check the list of changes again, then confirm it.")
-    return Unseen(keys, by, rule=rule, remedy=remedy, code="assessments.effects-changed")
+    return Unseen(keys, by, Refused(rule, remedy, code="assessments.effects-changed"))
