@@ -112,7 +112,7 @@ def merge_imported_rows(merge: Merge) -> None:
     """
     rows = models.ImportedRow.objects.filter(subject_id=merge.duplicate.pk)
     if merge.survivor is None:
-        merge.journal.delete(rows)
+        merge.forget(rows)
     else:
         merge.journal.update_leniently(rows, subject_id=merge.survivor.pk)
 

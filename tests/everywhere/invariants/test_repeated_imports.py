@@ -201,6 +201,10 @@ class Posts(Subject):
     names = ["王师傅", *(f"HJ1党员{number}" for number in range(3, 7))]
     replacing = ""
 
+    def __init__(self, *arguments):
+        super().__init__(*arguments)
+        Post.objects.exclude(kind="secretary").delete()  # The committee must have room for all five.
+
     def build_row(self, name, _value):
         return {"党组织": BRANCH, "姓名": name, "党内职务": "委员"}
 

@@ -90,6 +90,10 @@ class Merge:
         self.count_rows(topic, rows)
         self._discard(rows, leaving)
 
+    def forget(self, rows: QuerySet[Any]) -> None:
+        """Delete `rows` that hold nothing which a person could read, so that the report need not count them."""
+        self._discard(rows, {})
+
     def count_rows(self, topic: Topic, rows: QuerySet[Any]) -> None:
         """Count `rows` in the merge's report. If `topic.is_secret`, count only the rows that the user may see."""
         self.count(topic.what, (rows.filter(topic.seen_by(self.reader)) if topic.is_secret else rows).count())

@@ -28,6 +28,7 @@ from taizhang.domain.registers.values.written_texts import (
     apply_changes,
     drop_cells,
     field_code,
+    find_contact,
     find_content,
     has_no_figure,
     is_same,
@@ -213,7 +214,9 @@ def _list_changed(values: Values, stored: Values) -> list[str]:
 
 def _read(values: Values, code: str) -> object:
     """Return the content of the field `code` for comparing. A dash differs from the zero that is stored for it."""
-    return "-" if has_no_figure(values, code) else find_content(values, code)
+    content = "-" if has_no_figure(values, code) else find_content(values, code)
+    contact = find_contact(values, code)
+    return [content, contact] if contact else content
 
 
 def _list_days(typed: TypedRow) -> Days:
