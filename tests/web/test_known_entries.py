@@ -126,7 +126,7 @@ def enter_by_import(town, details: dict) -> str:
     row = {name: value for name, value in details.items() if value is not False} | words
     headed = {heading.key for heading in offering.MEMBER_HEADINGS}
     assert row.keys() <= headed
-    preview = offering.offer(offering.workbook(row))
+    preview = offering.offer(offering.workbook(row), answers={"corrected": "replace"})
     if preview.run.refused:
         return ""
     apply_in_transaction(run=preview.run, where=WholeTree(), by=orgs.SEED, fictional=True)

@@ -55,7 +55,7 @@ WITHOUT_REPLY = (kinds.record, kinds.correction, kinds.log_row, kinds.election, 
 FINAL = """decide_entry_days decide_exemptions decide_relief decide_veto decline_reading reject_override
 reject_recovery"""
 OWN = """reopen_account reopen_accounts_of_holders reopen_ballot reopen_decision reopen_relief reopen_remittance
-reopen_corrections reopen_entry reopen_override reopen_self_report reopen_survey reopen_visit"""
+reopen_corrections reopen_entry reopen_explanations reopen_override reopen_self_report reopen_survey reopen_visit"""
 RETURNING = re.compile(r"@action\ndef ((?:(?:return|send_back|reject|decline|reopen|decide)_|answer_expl)\w+)")
 
 

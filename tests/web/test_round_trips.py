@@ -61,7 +61,9 @@ def test_one_changed_cell_is_one_change(town, tmp_path, page, row, heading, valu
     book.save(file)
     for kind in TAKEN[page]:
         run = look(file, kind)
-        assert (run.refused, run.questions, run.added, run.changed) == ([], [], 0, 1), kind
+        asked = [question["key"] for question in run.questions]
+        expected = (["posts"], 0) if heading == "书记" else ([], 1)  # Replacing a secretary is always asked.
+        assert (run.refused, run.added, asked, run.changed) == ([], 0, *expected), kind
 
 
 @pytest.mark.parametrize("category", Category)

@@ -215,7 +215,8 @@ def test_a_question_is_answered_with_one_tap_and_the_answer_can_be_changed(bare_
 
 def test_an_import_that_wrote_nothing_says_why_and_speaks_of_no_accounts(bare_cast, enter):
     client = enter(bare_cast.district_officer)
-    file = sheet([["姓名", "党组织名称", "职务"], ["无此人", "汇金社区第一支部", "副书记"]])
+    rows = [["无此人", "汇金社区第一支部", "副书记"], [bare_cast.secretary.person.name, "汇金社区第一支部", "书记"]]
+    file = sheet([["姓名", "党组织名称", "职务"], *rows])
     url = send(client, file, "district").url
     apply_in_transaction(run=ImportRun.objects.get(), where=WholeTree(), by=SEED, fictional=True)
     page = words(client, url)

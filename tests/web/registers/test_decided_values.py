@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from lxml import html
 
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
@@ -155,6 +156,7 @@ def test_an_old_form_a_request_and_an_import_still_change_the_entry(town, work):
     preview = officer.post(at("upload", "works"), {"file": file, "organization": town.first.code}, follow=True)
     assert "页面和文书将注明“更正”" in read(preview)
     by = acting(town.district_officer, hour=23)
+    import_runs.answer(run=ImportRun.objects.get(), answers={"corrected": "replace"}, where=WholeTree(), by=by)
     ImportRun.objects.update(offered_at=by.at)  # The page's clock is behind those of the approvals.
     apply_in_transaction(run=ImportRun.objects.get(), where=WholeTree(), by=by)
     assert "由2元改为3元" not in show(browser, work)

@@ -152,7 +152,7 @@ def test_each_answer_gives_the_score_that_the_panel_showed_and_can_be_withdrawn(
         ("late", late, "entered_late"),
         ("not_accepted", not_accepted, "unrecorded"),
     ):
-        answer(office, panel, verdict, "已核对记录本")
+        answer(office, open_panel(office)[0], verdict, "已核对记录本")
         assert (read_score(county.first), read_outcomes(county.first)) == (score, [outcome] * 2)
         assert (list_waiting_batches(TODAY), is_back_filled(county.first)) == ([], False)
         assert "会议台账.xlsx" in office.get("/inbox/?view=done").text
@@ -384,7 +384,7 @@ def test_one_correction_after_a_first_import_is_no_back_filling_and_its_lateness
     assert Activity.objects.get(pk=record.pk).turnout == record.turnout
     assert read_outcomes(county.first) == ["on_time"] * 3
     withdraw(office)
-    answer(office, panel, "on_time")
+    answer(office, open_panel(office, "/inbox/")[0], "on_time")
     assert lecture.get().outcome == "excused"
 
 
@@ -429,9 +429,9 @@ def test_what_a_later_list_corrects_and_withdraws_gets_the_verdict_of_that_list(
     assert (read_attendance(), list_waiting_batches(TODAY)) == ([5, 5, 5, 5], [])
     office.post(f"/samples/verdicts/{QuarterLook.objects.last().pk}/withdrawal/")
     assert read_attendance() == [5, 5, 5]
-    answer(office, panel, "late")
+    answer(office, open_panel(office)[0], "late")
     assert (read_attendance(), list_waiting_batches(TODAY)) == ([5, 5, 9], [])
     office.post(f"/samples/verdicts/{QuarterLook.objects.last().pk}/withdrawal/")
-    answer(office, panel, "not_accepted", "与记录本不符")
+    answer(office, open_panel(office)[0], "not_accepted", "与记录本不符")
     assert read_attendance() == [5, 5, 5, 5]
     assert_books_agree()
