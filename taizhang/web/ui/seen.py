@@ -73,7 +73,12 @@ def leave_out_unseen(
     changed = {key for key in keys if not unseen.isdisjoint(bases[key])}
     if not changed or changed == set(keys):
         return list(keys)
-    names = [*islice(list_names(changed), MOST_NAMED), *(["…"] if len(changed) > MOST_NAMED else [])]
-    warning = gettext("Left out, because they changed after you opened the page ({count}): {names}.")
-    messages.warning(request, warning.format(count=len(changed), names=gettext("; ").join(names)))
+    warn_of_left_out(request, list_names(changed), len(changed))
     return [key for key in keys if key not in changed]
+
+
+def warn_of_left_out(request: PageRequest, all_names: Iterable[str], count: int) -> None:
+    """Name the first of the `count` rows that are left out, because they have changed since the page was opened."""
+    names = [*islice(all_names, MOST_NAMED), *(["…"] if count > MOST_NAMED else [])]
+    warning = gettext("Left out, because they changed after you opened the page ({count}): {names}.")
+    messages.warning(request, warning.format(count=count, names=gettext("; ").join(names)))

@@ -123,6 +123,9 @@ def test_the_roll_of_a_gathering_begins_from_its_record_and_keeps_its_ticks(town
     assert "待交3个月" in secretary.get(at("members", "HJ1")).text
     colleague = browser_of(town.recorder).post(address, form | {"id": uuid7(), "seen_until": 0}).text
     assert f"{town.secretary.person.name}于" in colleague and f'"{late.pk}" checked' not in colleague
+    assert f"本次未办理：{late.name}" in colleague
+    longer = form | {"id": uuid7(), "seen_until": 0, f"through-{late.pk}": "2018-05-01 200.00"}
+    assert f'"{late.pk}" checked' not in browser_of(town.recorder).post(address, longer).text
     secretary.post(address, form | {"id": uuid7(), f"through-{late.pk}": "2018-05-01 120.00"})
     assert 'href="/dues/accounts/HJ1/roll/"' not in secretary.get("/").text
 

@@ -1,7 +1,7 @@
 """Pages on which a branch ticks off the members who paid dues, and withdraws payments entered by mistake."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from itertools import accumulate
@@ -33,6 +33,7 @@ from taizhang.modules.dues.views.context import account_url, build_context, subm
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page
+from taizhang.web.ui.seen import warn_of_left_out
 from taizhang.web.ui.shortcuts import render_form
 
 
@@ -123,6 +124,8 @@ def _render_roll(request: PageRequest, place: Placement, form: RollForm, day: da
         for member in members
         if (months := member.schedule.list_payable(day, key))
     ]
+    if request.knows_changes:
+        lines = _untick_changed(request, members, lines)
     present = [member for member in members if member.find_organization(day) == key]
     context = {
         **build_context(request, place),
@@ -134,6 +137,20 @@ def _render_roll(request: PageRequest, place: Placement, form: RollForm, day: da
         "has_duty": payments.find_dues_requirement(day) is not None,
     }
     return render_form(request, "dues/roll.html", form, context)
+
+
+def _untick_changed(request: PageRequest, members: Sequence[Member], lines: Sequence[RollLine]) -> list[RollLine]:
+    """Untick and name the members for whom the refused form's months or amount no longer hold."""
+    choices = {line.member.id: line.chosen for line in lines}
+    ticked = (member for member in members if str(member.id) in request.POST.getlist("paid"))
+    changed = {
+        member.id: member.name
+        for member in ticked
+        if request.POST.get(f"through-{member.id}") != choices.get(member.id)
+    }
+    if changed:
+        warn_of_left_out(request, changed.values(), len(changed))
+    return [replace(line, is_ticked=False) if line.member.id in changed else line for line in lines]
 
 
 def _find_unpaid(gathering: Activity | None, day: date) -> set[UUID]:
