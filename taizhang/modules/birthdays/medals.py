@@ -7,11 +7,12 @@ from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.http import HttpResponseBase
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.birthdays import find_members
@@ -19,7 +20,8 @@ from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.kernel.periods import add_years
 from taizhang.web.orgs.people.lookups import annotate_reach
-from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.formats import format_day, format_number
+from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
@@ -29,6 +31,7 @@ YEARS = 50
 HONOURS = "honours"  # The code of the supplied register of honours.
 WITHDRAWN = "withdrawn"  # The code of its step that withdraws an honour.
 EARLIEST_DAY = date(1971, 7, 1)  # The Party was founded 50 years before.
+NEW_LABEL = _("Newly reaching 50 years")
 
 
 @dataclass(frozen=True)
@@ -43,6 +46,7 @@ class MedalFilter(Filter):
     )
     organization: str = condition(_("Organisation"), applied_by_view, default="", type="hidden")
     until: date | None = condition(_("50 years by"), applied_by_view, default=None, type="date", front=True)
+    is_new: bool = condition(NEW_LABEL, applied_by_view, default=False, type="checkbox")
     on: date | None = None
 
 
@@ -50,24 +54,31 @@ class MedalFilter(Filter):
 def medal_list(request: PageRequest) -> HttpResponseBase:
     """List the members who joined at least 50 years before the chosen day, without those who have the medal."""
     chosen = MedalFilter.from_query(request.GET)
-    until = chosen.until or find_next_founding_day(request.on)
+    until = max(chosen.until or find_next_founding_day(request.on), EARLIEST_DAY)
     members: Any = within(request, find_members(tree_day(request)))
     place = find_organization(request, chosen.organization) if chosen.organization else None
     if place:
         members = members.under(place.path)
-    last_day = find_last_joining_day(max(until, EARLIEST_DAY))
-    has_years = Q(person__joined_on__lte=last_day)
+    has_years = Q(person__joined_on__lte=find_last_joining_day(until))
     has_medal = _has_medal(request.on)
     counts = members.order_by().aggregate(
-        awarded=Count("pk", filter=has_years & has_medal), unknown=Count("pk", filter=Q(person__joined_on=None))
+        listed=Count("pk", filter=has_years & ~has_medal),
+        new=Count("pk", filter=has_years & ~has_medal & Q(person__joined_on__gte=_find_first_new_day(until))),
+        awarded=Count("pk", filter=has_years & has_medal),
+        unknown=Count("pk", filter=Q(person__joined_on=None)),
     )
     rows = annotate_reach(request, members.filter(has_years, ~has_medal).select_related("person"), tree_day(request))
     note = gettext("Members who will have been in the Party for 50 years by {day}, counted from the day of joining.")
+    total = gettext("In all: {listed}. Of these, {new} reach 50 years within the year before that day.").format(
+        listed=format_number(counts["listed"]), new=format_number(counts["new"])
+    )
     listing = Listing(
         _("50 years in the Party"),
-        _build_table(last_day),
+        _build_table(until),
         "birthdays/medals.html",
-        note=note.format(day=format_day(until)),
+        note=join_sentences(note.format(day=format_day(until)), total),
+        chips=(Chip(NEW_LABEL, "is_new", True),),
+        select=_select_new,
     )
     context = {"chosen": chosen, "counts": counts, "sentence": listing.note}
     options = {"organization": [(chosen.organization, place.short_name)] if place else []}
@@ -87,6 +98,17 @@ def find_last_joining_day(until: date) -> date:
     return following if (following.month, following.day) == (2, 29) else day
 
 
+def _find_first_new_day(until: date) -> date:
+    """Return the first day of joining that did not yet give 50 years one year before `until`."""
+    return find_last_joining_day(add_years(until, -1)) + timedelta(days=1)
+
+
+def _select_new(rows: QuerySet[Any], chosen: MedalFilter) -> QuerySet[Any]:
+    if chosen.is_new and chosen.until:
+        return rows.filter(person__joined_on__gte=_find_first_new_day(chosen.until))
+    return rows
+
+
 def _has_medal(on: date) -> Q:
     """Build the condition that the member's honours include the medal on the day `on`, whoever entered it."""
     withdrawals = StepTaken.objects.active(on).filter(entry=OuterRef("pk"), step=WITHDRAWN, confirmed=True)
@@ -100,22 +122,29 @@ def _load_medal_name() -> str:
     return str(tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))["name"])
 
 
-def _build_table(last_day: date) -> Table:
+def _build_table(until: date) -> Table:
     return Table(
         (
             Column("name", pgettext_lazy("person", "Name"), "person.name", by=("person__sort_key",)),
             Column("org_name", _("Organisation"), by=("org_path",), width="wide"),
             Column("joined_on", _("Joined on"), "person.joined", by=("person__joined_on",), is_kept=True),
-            Column("remark", _("Good to know"), partial(_explain, last_day), width="wide"),
+            Column("years", _("Years since joining"), partial(_count_years, until), align="end", is_kept=True),
+            Column("remark", _("Good to know"), partial(_explain, until), width="wide"),
         ),
         order=("org_path", "person__joined_on", "id"),
-        phone=("joined_on", "org_name", "remark"),
+        phone=("joined_on", "years", "org_name", "remark"),
     )
 
 
-def _explain(last_day: date, membership: Any) -> str:
-    """Return a warning if the unknown day within the month of joining decides whether the years are complete."""
+def _count_years(until: date, membership: Any) -> int:
+    joined_on: date = membership.person.joined_on
+    years = until.year - joined_on.year
+    return years if add_years(joined_on, years) <= until else years - 1
+
+
+def _explain(until: date, membership: Any) -> str:
+    """Mark a member who newly reaches 50 years, or warn if the unknown day in the month of joining decides this."""
     person = membership.person
-    if person.joined_month_only and person.joined_on == last_day.replace(day=1):
+    if person.joined_month_only and person.joined_on == find_last_joining_day(until).replace(day=1):
         return gettext("Only the month of joining is known. Check the day in the member's file.")
-    return ""
+    return str(NEW_LABEL) if person.joined_on >= _find_first_new_day(until) else ""

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from lxml import html
 
 from taizhang.modules.birthdays.medals import find_last_joining_day, find_next_founding_day
 from tests.support.factories.orgs import person
@@ -42,7 +43,14 @@ def test_the_list_has_those_with_50_years_and_no_medal(town):
 
     assert list_names(town.secretary) == {"恰满", "知月", "别奖", "误登"}
     assert list_names(town.street_officer, until="2018-07-02") == {"恰满", "差一", "知月", "邻支", "别奖", "误登"}
+    veteran("去年", date(1967, 7, 1))
+    veteran("新近", date(1967, 7, 2))
+    names += ("去年", "新近")
+    assert list_names(town.secretary, is_new="1") == {"恰满", "知月", "新近"}
     page = browser_of(town.secretary).get(ADDRESS).text
+    assert "共6人，其中截止日前一年内新满50年的3人" in page
+    rows = {row[0].text_content().strip(): row.text_content() for row in html.fromstring(page).xpath("//tbody/tr")}
+    assert "新满50年" in rows["新近"] and "51" in rows["去年"] and "新满50年" not in rows["去年"]
     assert "截至2018年7月1日" in page and "1960年3月8日" in page and "纪念章的1人未列入" in page
     assert page.count("只登记到月") == 1
     assert browser_of(town.secretary).get(ADDRESS, {"format": "xlsx", "until": "0001-01-01"}).status_code < 500

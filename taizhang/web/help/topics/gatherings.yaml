@@ -9,7 +9,7 @@
   steps:
     - {zh: "在[/people/]的“{Political birthdays}”查看本月名单，点击“{Birthday cards}”打印贺卡。", en: "See the month's names under “{Political birthdays}” in [/people/], and press “{Birthday cards}” to print cards."}
     - {zh: "活动结束后，支部点击“{Record a political birthday}”，本月尚未登记的党员已自动选中。", en: "Afterwards the branch presses “{Record a political birthday}”. Those of the month who have not had it are already selected."}
-    - {zh: "申报“光荣在党50年”纪念章时，点击“{50 years in the Party}”，默认截至下一个7月1日；已在个人荣誉中登记纪念章的不再列入。", en: "For the medal, press “{50 years in the Party}”. It counts up to the next 1 July, and leaves out those whose honours include the medal."}
+    - {zh: "申报“光荣在党50年”纪念章时，点击“{50 years in the Party}”，默认截至下一个7月1日；已在个人荣誉中登记纪念章的不再列入。点击“{Newly reaching 50 years}”只看一年内新满的。", en: "For the medal, press “{50 years in the Party}”. It counts up to the next 1 July, and leaves out those whose honours include the medal. “{Newly reaching 50 years}” shows only those of the last year."}
 - code: cadres
   pages: [/people/cadres/]
   posts: [office, district_office]
