@@ -62,14 +62,16 @@ def compose_certificate(membership: Membership, id_number: str, on: date) -> Doc
             *endings,
         ]
         paragraphs = ("".join(sentences), gettext("This is hereby certified."))
+        committee = _name_committee(membership, on)
+        remark = gettext("Valid only with the seal of {committee}, and not for transferring a membership")
         return Document(
             Form.OFFICIAL,
             mark="",
             title=gettext("Certificate of former membership") if endings else gettext("Certificate of membership"),
             blocks=tuple(Paragraph((text,)) for text in paragraphs),
-            signed_by=_name_committee(membership, on),
+            signed_by=committee,
             signed_on=on,
-            remark=gettext("Valid only with a seal, and not for transferring a membership"),
+            remark=remark.format(committee=committee),
         )
 
 

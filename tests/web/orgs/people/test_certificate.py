@@ -27,6 +27,7 @@ def test_a_member_is_certified_in_one_step_with_the_known_days(town):
     text = issue(town.secretary, member)
     assert f"于2009年7月1日加入中国共产党，于2010年7月1日转为正式党员，现为中共正式党员，组织关系在{branch}。" in text
     assert id_number(400) in text and f"\n{committee}\n" in text
+    assert f"本证明须加盖{committee}印章方为有效" in text
     assert AuditEntry.objects.get(verb="people.reveal").details["because"] == "开具党员证明"
 
     month = {"joined_on": date(2018, 3, 1), "joined_month_only": True, "confirmed_on": None}
