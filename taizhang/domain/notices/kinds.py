@@ -43,6 +43,7 @@ class Kind(StrEnum):
     REPORT_TO_SIGN = "report-to-sign"
     REPORT_TO_ISSUE = "report-to-issue"
     REGISTER_APPROVED = "register-approved"
+    REGISTER_ISSUED = "register-issued"
     REGISTER_RETURNED = "register-returned"
     REPORT_RETURNED = "report-returned"
     CASE_OPENED = "case-opened"

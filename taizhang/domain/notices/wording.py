@@ -115,6 +115,10 @@ RULES: Mapping[Kind, NoticeRule] = {
     Kind.REPORT_TO_SIGN: NoticeRule(N_("Report to sign"), N_("{name} asks you to sign “{about}”.")),
     Kind.REPORT_TO_ISSUE: NoticeRule(N_("Report to issue"), N_("“{about}” has been signed. You can issue it.")),
     Kind.REGISTER_APPROVED: NoticeRule(N_("Register approved"), N_("{name} approved the register “{about}”.")),
+    Kind.REGISTER_ISSUED: NoticeRule(
+        N_("Register to fill in"),
+        N_("{issuer} asks for the register “{about}” until {last_on}. If you have nothing to add, do nothing."),
+    ),
     Kind.REGISTER_RETURNED: NoticeRule(N_("Register sent back"), N_("{name} returned “{about}”: {because}")),
     Kind.REPORT_RETURNED: NoticeRule(N_("Report sent back"), N_("{name} returned “{about}”: {because}")),
     Kind.CASE_OPENED: NoticeRule(N_("Case to answer"), N_("Answer “{about}” by {due_on}.")),

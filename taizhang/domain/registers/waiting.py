@@ -12,8 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.waiting import Recipient, is_about, listed_while
-from taizhang.domain.orgs.models import ImportRun, Placement
-from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
 from taizhang.domain.orgs.waiting import find_ended, readdress
@@ -21,10 +20,9 @@ from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
 from taizhang.domain.registers.actions.effects.submissions import submit_step
 from taizhang.domain.registers.actions.steps.steps import lapse_step
 from taizhang.domain.registers.calculation.states import load_states
-from taizhang.domain.registers.models import Correction, Entry, LogRow, StepTaken, Turn
+from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken, Turn
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
 from taizhang.domain.registers.turns.filters import RETURNS
-from taizhang.domain.registers.versions.submitted_drafts import select_drafts
 from taizhang.domain.reviews.actions.transitions import apply_moves
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel import trees
@@ -95,13 +93,13 @@ def restore_reviews_and_notices(by: Actor, **_signal: Any) -> None:
     for model in (Entry, StepTaken, LogRow):
         notices.filter(is_about(model.objects.filter(removed_at=None)), kind__in=OF_REMOVALS).delete()
     notices.filter(*(~is_about(model.objects.all()) for model in (Entry, StepTaken, LogRow, Correction))).delete()
+    Notice.objects.filter(~is_about(Register.objects.all()), kind=Kind.REGISTER_ISSUED).delete()
 
 
-@listed_while(Kind.REGISTER_RETURNED)
-def _is_not_submitted_again(recipient: Recipient) -> Q:
-    uploads = ImportRun.objects.filter(state=ImportState.PREVIEWED).values("pk")
-    offices = recipient.find_reached(Permission.IMPORTS_RUN)
-    return is_about(select_drafts().filter(state=State.RETURNED, subject_id__in=uploads, organization__in=offices))
+@listed_while(Kind.REGISTER_ISSUED)
+def _is_still_asked(recipient: Recipient) -> Q:
+    running = Register.objects.filter(code__in=Register.objects.on(recipient.on).order_by().values("code"))
+    return is_about(running) & Q(Exists(recipient.find_reached(Permission.REGISTERS_WRITE)))
 
 
 @listed_while(Kind.STEP_RETURNED)

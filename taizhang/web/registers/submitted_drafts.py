@@ -14,21 +14,28 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import join_sentences
 from taizhang.core.reasons import REVIEW_REASON
+from taizhang.core.statements import prepare
+from taizhang.domain.forms.cost import SECONDS_PER_INPUT
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
-from taizhang.domain.registers.drafting.cost import DraftCost, estimate_draft_cost
+from taizhang.domain.registers.drafting.cost import LONGEST_CAP_BASIS, DraftCost, estimate_draft_cost
 from taizhang.domain.registers.drafting.ownership import Fillers
+from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.versions.submitted_drafts import (
     DraftTerms,
     find_returned_terms,
     list_rounds,
     select_drafts,
 )
-from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.models import Submission, last_return_reason
 from taizhang.domain.reviews.resubmissions import Difference, Resubmission, find_last_return
+from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, Section, ToDo, home_page
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
-from taizhang.web.decisions import AnswerButton, AnswerForm, Decision
+from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
 from taizhang.web.register_lookups import IMPORT, PUBLISH
+from taizhang.web.registers.issued import list_issued
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
@@ -49,13 +56,22 @@ class OwnDraft:
     label: str
 
 
+@dataclass(frozen=True, slots=True)
+class ReturnedDraft(OwnDraft):
+    """The row type for a draft that the district has sent back, with the reason."""
+
+    because: str
+
+
 def register_drafts() -> None:
-    """Put the submitted drafts of registers on the to-do lists of the district and of their offices."""
+    """Put the submitted drafts of registers on the to-do lists, and the registers that are issued from them."""
     kind = DecisionKind(
         "register-drafts", _("New registers"), (PUBLISH,), _select_waiting, _describe, describe_open=describe_draft
     )
     register_kind(kind, order=8)
     home_page.register("own register drafts", _list_own, order=90, reads=("reviews_submission",))
+    home_page.register("returned register drafts", _list_returned, order=8)
+    home_page.register("issued registers", list_issued, order=90, reads=(Register._meta.db_table,))
 
 
 def _select_waiting(decider: Decider) -> QuerySet[Any, Any]:
@@ -73,6 +89,27 @@ def _describe_own(drafts: list[OwnDraft]) -> Iterator[ToDo]:
     for draft in drafts:
         url = reverse("registers:draft_review", args=[draft.subject_id])
         yield ToDo(_name(draft.label), gettext("Waiting for approval"), url, "ledger", section=Section.OTHERS)
+
+
+def _list_returned(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the user's drafts that were sent back, until they are submitted again, discarded or expired."""
+    if desk.may(IMPORT) and not desk.may(PUBLISH) and request.on == request.today:
+        returned = prepare(_select_returned, desk.place.organization_id, request.account.person_id)
+        yield Lookup(returned, ReturnedDraft, _describe_returned)
+
+
+def _select_returned(office_id: UUID, person_id: UUID) -> QuerySet[Any, Any]:
+    uploads = ImportRun.objects.filter(state=ImportState.PREVIEWED, offered_by_id=person_id).values("pk")
+    returned = select_drafts().filter(state=State.RETURNED, organization=office_id, subject_id__in=uploads)
+    return returned.annotate(because=last_return_reason("pk"))
+
+
+def _describe_returned(drafts: list[ReturnedDraft]) -> Iterator[ToDo]:
+    for draft in drafts:
+        url = reverse("registers:draft_review", args=[draft.subject_id])
+        form_url = reverse("registers:draft", args=[draft.subject_id])
+        note = f"{gettext('Returned')} · {draft.because}"
+        yield ToDo(_name(draft.label), note, url, "ledger", gettext("Correct"), form_url, urgent=True)
 
 
 def _name(title: str) -> str:
@@ -101,8 +138,13 @@ def describe_draft(request: PageRequest, submission: Submission) -> Decision:
     entry, terms = list_rounds(submission)[-1]
     path = find_nearest_place(submission.organization_id, request.today).path
     cost = estimate_draft_cost(path, Fillers(terms.fillers), len(terms.columns), request.today)
+    form = decision.form
+    if form and cost.over_cap:
+        fields = TemplateFragment("registers/settings/cap_basis.html", {"max_length": LONGEST_CAP_BASIS})
+        form = replace(form, fields=fields)
     return replace(
         decision,
+        form=form,
         facts=list(_list_facts(terms).items()),
         remarks=[describe_cost(cost)],
         find_resubmission=partial(_find_resubmission, submission, terms, entry.details.get("because", "")),
@@ -113,9 +155,15 @@ def describe_cost(cost: DraftCost) -> str:
     """Return the sentences about the burden of a drafted register, or "" if no lower organisation fills it."""
     if not cost.organizations:
         return ""
-    text = gettext("Organisations asked: {count}. A row takes about {minutes} min, which counts towards their burden.")
-    over = gettext("One row would take {count} of them over this month's cap.").format(count=cost.over_cap)
-    return join_sentences(text.format(count=cost.organizations, minutes=cost.minutes), over if cost.over_cap else "")
+    text = gettext(
+        "Organisations asked: {count}. Each value adds {seconds} seconds to their burden, and a full row about "
+        "{minutes} min."
+    ).format(count=cost.organizations, seconds=SECONDS_PER_INPUT, minutes=cost.minutes)
+    if not cost.over_cap:
+        return text
+    over = gettext("One row would take {count} of them over this month's cap.").format(count=len(cost.over_cap))
+    rule = gettext("It is published only if the office that decides enters a document that requires it.")
+    return join_sentences(text, over, rule)
 
 
 def _list_facts(terms: DraftTerms) -> dict[str, str]:

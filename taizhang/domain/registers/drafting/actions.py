@@ -22,7 +22,7 @@ from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.versions.drafts import convert_workbook
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import CODE, TITLE, propose_code, read_basis
-from taizhang.domain.registers.drafting.cost import list_input_labels
+from taizhang.domain.registers.drafting.cost import CAP_BASIS, LONGEST_CAP_BASIS, list_input_labels
 from taizhang.domain.registers.imports.revisions import may_publish, refuse_revision
 from taizhang.domain.registers.imports.rows import ISSUER, NEW
 from taizhang.domain.registers.models import Register
@@ -108,16 +108,21 @@ def _no_draft_error() -> Refused:
 
 
 @action
-def approve_draft(*, submission: Submission, where: ImportScope, fictional: bool = False, by: Actor) -> Register:
+def approve_draft(
+    *, submission: Submission, where: ImportScope, cap_basis: str = "", fictional: bool = False, by: Actor
+) -> Register:
     """Approve a submitted draft, which publishes the register for its office's area and imports its rows.
 
-    `where` is the area of that office, in which the names of the rows' organisations are looked up.
+    `where` is the area of that office, in which the names of the rows' organisations are looked up. A register
+    that exceeds the cap on burden needs `cap_basis`, the document that requires it.
     """
     submission = _decide(submission, Move.APPROVE, "", by)
     run = ImportRun.objects.get(pk=submission.subject_id)
     code = propose_code(run.answers[TITLE])
-    convert_workbook(run=run, basis={CODE: code}, where=where, fictional=fictional, by=by)
-    note(Note(submitted_drafts.APPROVED, submission, by, details={"code": code}))
+    cap_basis = cap_basis.strip()[:LONGEST_CAP_BASIS]
+    convert_workbook(run=run, basis={CODE: code, CAP_BASIS: cap_basis}, where=where, fictional=fictional, by=by)
+    details = {"code": code} | ({"because": cap_basis} if cap_basis else {})
+    note(Note(submitted_drafts.APPROVED, submission, by, details=details))
     _notify(submission, Kind.REGISTER_APPROVED, "", by)
     return Register.objects.get(code=code)
 

@@ -35,7 +35,11 @@ KIND_LABELS = {
 
 def offer_choices(view: TableView, table: Table, draft: Draft) -> TableView:
     """Return the preview `view` of `table`, adding the user's options for each column's type, unit and key."""
-    columns = dict(view.columns)
+    # A column that is no field, such as that of the organisations, is only described.
+    columns = {
+        position: replace(column, meaning="", type=Choice(column.described))
+        for position, column in view.columns.items()
+    }
     for drafted in draft.columns:
         for source in drafted.column.sources:
             if source.table is table and (drafted.kind is not ColumnKind.NONE or source.column in columns):

@@ -24,6 +24,7 @@ from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, Basis, read_basis
 from taizhang.domain.registers.drafting.column_views import offer_choices
+from taizhang.domain.registers.drafting.cost import refuse_over_cap
 from taizhang.domain.registers.drafting.definition import LOG, name_columns, write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
 from taizhang.domain.registers.drafting.units import PERCENT, ask_short_days, ask_units
@@ -81,15 +82,16 @@ def build_import_kind() -> ImportKind:
         read=read_file,
         write=write_rows,
         show=show_tables,
-        check_start=_refuse_unapproved,
+        check_start=_check_draft,
         select_held=select_waiting_runs,
     )
 
 
-def _refuse_unapproved(run: ImportRun, by: Actor) -> None:
-    """Refuse to start the import of a draft that needs the district's approval, so that its file is not lost."""
+def _check_draft(run: ImportRun, by: Actor) -> None:
+    """Refuse to start the import of an unapproved draft or of one over the cap, so that its file is not lost."""
     if run.answers.get(NEW) and not may_publish(by):
         raise refuse_revision()
+    refuse_over_cap(run, by.on)
 
 
 def read_file(path: Path, today: date, fictional: bool, answers: Answers) -> EntryReading:

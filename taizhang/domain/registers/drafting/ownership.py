@@ -15,18 +15,17 @@ from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.finder.finder import Finder, Naming
 from taizhang.domain.imports.finder.places import MOST_WORDS, OTHER_PLACES
-from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.columns.columns import DraftColumn, SheetColumn
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.drafting.units import require_among
+from taizhang.domain.registers.entries.issuers import ALL_BRANCHES
 from taizhang.domain.registers.imports.cells.owners import BRANCH_WORDS, SAYING
 from taizhang.domain.registers.imports.rows import ISSUER
 
 FILLERS = "fillers"  # The key of the answer that says who fills the register.
 OWNER = "owner"  # The key of the answer that names the column with each row's organisation.
 COMMITTEES = (Kind.DISTRICT, Kind.STREET, Kind.UNIT, Kind.COMMUNITY)
-ALL_BRANCHES = (Kind.GENERAL, *BRANCHES)
 
 
 class Fillers(StrEnum):

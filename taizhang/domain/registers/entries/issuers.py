@@ -2,8 +2,13 @@
 
 from datetime import date
 
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.parties import PartyPlace, locate_parties
+
+ALL_BRANCHES = (Kind.GENERAL, *BRANCHES)
 
 
 def find_issuer(definition: RegisterDefinition, on: date) -> PartyPlace | None:
@@ -18,3 +23,15 @@ def find_area_path(definition: RegisterDefinition, on: date) -> str:
     """Return the text with which the tree path of each organisation that keeps a register must begin."""
     issuer = find_issuer(definition, on)
     return issuer.path if issuer else ""
+
+
+def is_asked(place: Placement, definition: RegisterDefinition, on: date) -> bool:
+    """Check whether the office that has issued a register asks the organisation at `place` to fill it.
+
+    If branches keep the register, the committees between them and that office are not asked.
+    """
+    issuer = find_issuer(definition, on)
+    if issuer is None or place.path == issuer.path or not place.path.startswith(issuer.path):
+        return False
+    branch_kinds = [kind for kind in definition.kept_by if kind in ALL_BRANCHES]
+    return place.kind in (branch_kinds or definition.kept_by)

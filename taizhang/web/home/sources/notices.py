@@ -19,6 +19,9 @@ from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
+# These notices say that the user's work was sent back.
+OF_RETURNS = (Kind.CORRECTION_RETURNED, Kind.DEVIATION_RETURNED, Kind.STEP_RETURNED)
+
 
 @dataclass(frozen=True, slots=True)
 class Unread:
@@ -53,7 +56,7 @@ def _describe(row: Unread) -> ToDo:
         note,
         url,
         "mail",
-        pgettext("inbox", "Read"),
+        gettext("Correct") if row.kind in OF_RETURNS else pgettext("inbox", "Read"),
         due_on=row.day,
         urgent=RULES[row.kind].urgent,
         section=Section.NEWS if row.kind in NEWS else Section.WAITING,

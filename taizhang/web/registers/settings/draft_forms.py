@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.reasons import REVIEW_REASON
+from taizhang.domain.registers.drafting.cost import LONGEST_CAP_BASIS
 from taizhang.domain.registers.drafting.titles import LONGEST_TITLE
 from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.web.ui.forms import DayField
@@ -35,6 +36,14 @@ class BasisForm(forms.Form):
         if day != self.initial["ends_on"] and not self.today <= day <= self.today + TEN_YEARS:
             raise forms.ValidationError(gettext("Choose a day from today on, within ten years."))
         return day
+
+
+class OverCapBasisForm(BasisForm):
+    """The form of a draft that would exceed the cap on burden, with the document that allows this."""
+
+    cap_basis = forms.CharField(
+        label=_("Document that allows it to be sent over the cap"), max_length=LONGEST_CAP_BASIS
+    )
 
 
 class ReturnedBasisForm(BasisForm):

@@ -17,6 +17,7 @@ from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
 from taizhang.domain.registers.drafting.actions import approve_draft, return_draft, withdraw_draft
 from taizhang.domain.registers.drafting.basis import CODE
+from taizhang.domain.registers.drafting.cost import CAP_BASIS
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.versions.submitted_drafts import select_drafts
 from taizhang.domain.reviews.models import Submission, find_return
@@ -77,7 +78,10 @@ def draft_decision(request: PageRequest, key: UUID) -> HttpResponse:
         return see_other(reverse("registers:draft_review", args=[key]))
     path = find_nearest_place(submission.organization_id, request.today).path
     area = policy.scope(request.account, IMPORT, on=request.today).limit_to(path)
-    register = approve_draft(submission=submission, where=area, fictional=settings.DEMO, by=request.by)
+    cap_basis = request.POST.get(CAP_BASIS, "")
+    register = approve_draft(
+        submission=submission, where=area, cap_basis=cap_basis, fictional=settings.DEMO, by=request.by
+    )
     show_message(request, gettext("“%(title)s” is published.") % {"title": register.title_zh})
     return see_other(reverse("registers:entries", args=[register.code]))
 

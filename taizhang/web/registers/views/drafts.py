@@ -20,8 +20,8 @@ from taizhang.domain.registers.actions.versions.drafts import convert_workbook
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.actions import submit_draft
 from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, ENDS_ON, TITLE, propose_code
-from taizhang.domain.registers.drafting.cost import estimate_draft_cost, list_input_labels
-from taizhang.domain.registers.drafting.ownership import COMMITTEES, Fillers
+from taizhang.domain.registers.drafting.cost import CAP_BASIS, estimate_run_cost
+from taizhang.domain.registers.drafting.ownership import COMMITTEES
 from taizhang.domain.registers.drafting.titles import name_list
 from taizhang.domain.registers.imports.rows import ISSUER, NEW
 from taizhang.domain.registers.versions.repetition import find_hints
@@ -34,7 +34,7 @@ from taizhang.web.imports.pages import ImportPages
 from taizhang.web.imports.register_destinations import may_publish
 from taizhang.web.imports.shown import refuse_stale
 from taizhang.web.register_lookups import IMPORT, WRITE
-from taizhang.web.registers.settings.draft_forms import BasisForm, ReturnedBasisForm
+from taizhang.web.registers.settings.draft_forms import BasisForm, OverCapBasisForm, ReturnedBasisForm
 from taizhang.web.registers.submitted_drafts import FILLER_LABELS, describe_cost
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, within
@@ -71,7 +71,10 @@ def draft(request: PageRequest, key: UUID) -> HttpResponse:
     if not run.answers.get(NEW):
         _begin_draft(request, run)
     returned = find_return(submission)
+    cost = estimate_run_cost(run, request.today)
     form_class = ReturnedBasisForm if returned else BasisForm
+    if is_publisher and cost.over_cap:
+        form_class = OverCapBasisForm
     form = form_class(request.today, request.POST or None, _read_initial_basis(run, request.today))
     if request.method == "POST" and form.is_valid():
         with catch_refusal(form):
@@ -84,7 +87,7 @@ def draft(request: PageRequest, key: UUID) -> HttpResponse:
     context = ImportPages().build_context(request, run) | {
         "draft": outline,
         "hints": _list_hints(outline, request.today),
-        "cost": _describe_cost(run, outline, request.today),
+        "cost": describe_cost(cost),
         "filler_labels": FILLER_LABELS,
         "is_publisher": is_publisher,
         "returned": returned,
@@ -96,14 +99,6 @@ def _read_initial_basis(run: ImportRun, today: date) -> dict[str, Any]:
     """Return the title, document and last day with which a draft was submitted before, or else the default last day."""
     texts = {name: run.answers[name] for name in (TITLE, DOCUMENT) if name in run.answers}
     return {**texts, ENDS_ON: run.answers.get(ENDS_ON) or date(today.year, 12, 31)}
-
-
-def _describe_cost(run: ImportRun, outline: Mapping[str, Any], today: date) -> str:
-    office = Placement.objects.on(today).filter(organization__code=run.answers.get(ISSUER, "")).first()
-    if office is None or not outline["fillers"]:
-        return ""
-    columns = list_input_labels(parse_definition(outline["complete_text"].encode(), ""))
-    return describe_cost(estimate_draft_cost(office.path, Fillers(outline["fillers"]), len(columns), today))
 
 
 def _begin_draft(request: PageRequest, run: ImportRun) -> None:
@@ -148,7 +143,8 @@ def _convert(request: PageRequest, run: ImportRun, form: BasisForm) -> HttpRespo
     refuse_stale(request, run)
     title = form.cleaned_data[TITLE]
     code = propose_code(form.cleaned_data[TITLE])
-    run = convert_workbook(run=run, basis={CODE: code, **_read_basis(form)}, **import_rights(request))
+    basis = {CODE: code, CAP_BASIS: form.cleaned_data.get(CAP_BASIS, ""), **_read_basis(form)}
+    run = convert_workbook(run=run, basis=basis, **import_rights(request))
     added = run.added
     words = ngettext("“%(title)s” is ready, with %(num)s row.", "“%(title)s” is ready, with %(num)s rows.", added)
     show_message(request, join_sentences(words % {"title": title, "num": added}, *run.because.splitlines()))

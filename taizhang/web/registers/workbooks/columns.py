@@ -71,11 +71,20 @@ def list_default_columns(definition: RegisterDefinition) -> list[tuple[str, str]
     headings = Headings(list_columns(definition))
     order = [NUMBER, ORGANIZATION, *(key for key in headings.items if key not in (NUMBER, ORGANIZATION, "faults"))]
     columns = [(_name_unit(definition.fields.get(key), headings.items[key].title), key) for key in order]
+    columns[order.index(ORGANIZATION)] = (name_owner_column(definition), ORGANIZATION)
     facts = [field for field in definition.fields.values() if not field.typed and not headings.find(field.label.zh)]
     columns += [(_name_unit(fact, fact.label.zh), f"{FACT}{fact.code}") for fact in facts]
     # The columns in `appended` go last, in that order. All others share the rank 0 and keep their order.
     places = {key: place for place, key in enumerate(definition.appended, start=1)}
     return sorted(columns, key=lambda column: places.get(column[1].removeprefix(FACT), 0))
+
+
+def name_owner_column(definition: RegisterDefinition) -> str:
+    """Return the heading of the column of organisations: that of the register's first workbook, or the usual one."""
+    headings = Headings(list_columns(definition))
+    match = headings.find(definition.owner_column) if definition.owner_column else None
+    is_field = match is not None and match[0] != ORGANIZATION
+    return definition.owner_column if definition.owner_column and not is_field else headings.items[ORGANIZATION].title
 
 
 def _name_unit(field: FieldDefinition | None, title: str, factor: Decimal | None = None) -> str:

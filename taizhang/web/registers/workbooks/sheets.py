@@ -17,17 +17,22 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP
-from taizhang.domain.registers.imports.tables.columns import list_columns
 from taizhang.domain.registers.models import EntryQuerySet, Layout
 from taizhang.domain.registers.values.queries import ZH
 from taizhang.kernel.file_formats.files import file_name, sheet_name
 from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.system.memory_files import create_memory_file
 from taizhang.kernel.tables.cells import cell_text
-from taizhang.kernel.tables.vocabulary import Headings, row_words
+from taizhang.kernel.tables.vocabulary import row_words
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.logs.tables import list_log_sheets
-from taizhang.web.registers.workbooks.columns import EntryLines, WorkbookColumn, build_columns, list_default_columns
+from taizhang.web.registers.workbooks.columns import (
+    EntryLines,
+    WorkbookColumn,
+    build_columns,
+    list_default_columns,
+    name_owner_column,
+)
 from taizhang.web.ui.lists.exports import CHUNK, XLSX_TYPE, write_table
 from taizhang.web.ui.pages import PageRequest
 
@@ -47,7 +52,7 @@ def name_offices(layout: Layout, definition: RegisterDefinition, rows: EntryQuer
         return layout
     if not rows.exclude(organization=layout.organization_id).exists():
         return layout
-    heading = Headings(list_columns(definition)).items[ORGANIZATION].title
+    heading = name_owner_column(definition)
     return Layout(sheet=layout.sheet, above=layout.above, columns=[*layout.columns, (heading, ORGANIZATION)])
 
 

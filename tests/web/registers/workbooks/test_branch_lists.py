@@ -1,16 +1,21 @@
 """A workbook becomes a register that branches fill, and a street's draft of one needs the district's approval."""
 
 from datetime import timedelta
+from io import BytesIO
 
 import pytest
 from lxml import html
+from openpyxl import load_workbook
 
+from taizhang.domain.forms.cost import add_effort
 from taizhang.domain.forms.meter import measure_issued, measure_month
 from taizhang.domain.imports.actions.import_runs import apply_in_transaction, clear_waiting_files
 from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry
+from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
@@ -22,6 +27,7 @@ from tests.web.registers.helpers import at, drop, read
 pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.usefixtures("demo_day")]
 HEADS = ["序号", "项目名称", "所在支部", "投入（元）"]
 ROWS = [[1, "楼道亮灯", "汇金社区第一支部", 800], [2, "爱心菜园", "汇金二支部", 300]]
+LATER = "/inbox/?view=later"
 AWAITED = "/inbox/?view=others"
 BASIS = {"title": "微实事", "document": "微实事工作方案", "ends_on": "2018-11-30"}
 
@@ -53,6 +59,8 @@ def test_a_column_of_branches_gives_each_its_rows_and_their_own_entries_are_meas
     officer = browser_of(town.district_officer)
     page = read(drop(officer, HEADS, *ROWS))
     assert "由各党支部填写" in page and "每行归属“所在支部”" in page and "涉及4个党组织" in page
+    assert "每填一项计20秒" in page and "所属单位" in page
+    assert "organization" not in page.replace("of: organization", "")  # The editor shows the definition.
     submit(officer)
     register = Register.objects.get()
     assert list_owners() == {"楼道亮灯": "HJ1", "爱心菜园": "HJ2"}
@@ -64,6 +72,8 @@ def test_a_column_of_branches_gives_each_its_rows_and_their_own_entries_are_meas
     assert "微实事" in read(secretary.get(at("registers")))
     page = read(secretary.get(at("entries", register.code)))
     assert "楼道亮灯" in page and "爱心菜园" not in page
+    sheet = load_workbook(BytesIO(secretary.get(at("workbook", register.code)).getvalue())).active
+    assert "所在支部" in [cell.value for cell in sheet[2]]
     name, amount = register.definition.fields
     [form] = html.fromstring(secretary.get(at("new", register.code)).text).xpath(f"//form[.//*[@name='{name}']]")
     secretary.post(at("new", register.code), dict(form.form_values()) | {name: "便民长椅", amount: "500"})
@@ -163,6 +173,48 @@ def test_a_street_s_draft_is_published_for_its_own_area_by_one_approval(town):
     assert "汇金社区第一支部" in page and "区教育局机关支部" not in page
 
 
+def test_a_branch_is_asked_once_and_keeps_the_list_as_later_work_until_its_end(town, settings):
+    street = browser_of(town.street_officer)
+    drop(street, HEADS, *ROWS)
+    submit(street)
+    assert not Notice.objects.filter(kind="register-issued").exists()
+    browser_of(town.district_officer).post(at("draft_decision", last_run().pk), {"verdict": "approve"})
+    secretary = browser_of(town.secretary)
+    assert "下发了台账“微实事”，请于2018年11月30日前填写" in read(secretary.get("/"))
+    notice = Notice.objects.get(kind="register-issued", person=town.secretary.person)
+    assert "楼道亮灯" in read(secretary.get(f"/notices/{notice.pk}/", follow=True))
+    assert "微实事" not in read_to_do(secretary) and "微实事" in read(secretary.get(LATER))
+    assert "微实事" not in read(street.get(LATER))
+
+    today = settings.TODAY
+    settings.TODAY = Register.objects.get().ends_on + timedelta(days=1)
+    assert "微实事" not in read(browser_of(town.secretary).get(LATER))
+    settings.TODAY = today
+    withdraw_register(code=Register.objects.get().code, because="误发", by=actor(town.district_officer))
+    assert "微实事" not in read(secretary.get(LATER))
+
+
+def test_a_list_over_the_cap_is_published_only_with_the_district_s_document(town):
+    add_effort(organization_id=town.first.pk, source="records", inputs=1, seconds=1790, on=SEED.on)
+    street, district = browser_of(town.street_officer), browser_of(town.district_officer)
+    assert "其中1个再填一行即超过本月上限" in read(drop(street, HEADS, *ROWS))
+    submit(street, cap_basis="街道通知")
+    address, values = fill_form(district.get(at("draft_review", last_run().pk)).text, "/decision/")
+    assert "cap_basis" in values
+    assert "将达31分钟" in read(district.post(address, values | {"verdict": "approve"}, follow=True))
+    assert not Register.objects.exists()
+    district.post(address, values | {"verdict": "approve", "cap_basis": "区委5号文"})
+    assert Register.objects.count() == 1
+
+    drop(district, ["支部名称", "活动室面积"], ["汇金社区第一支部", 60], ["汇金社区第二支部", 45])
+    answer(district, "document", "阵地建设方案")
+    district.post(f"/imports/{last_run().pk}/application/")
+    assert "超上限下发的文件依据" in read(submit(district, title="活动室"))
+    assert Register.objects.count() == 1
+    submit(district, title="活动室", cap_basis="区委6号文")
+    assert Register.objects.count() == 2
+
+
 def test_a_withdrawn_or_returned_draft_publishes_nothing_and_can_be_corrected(town):
     street, district = browser_of(town.street_officer), browser_of(town.district_officer)
     drop(street, HEADS, *ROWS)
@@ -177,7 +229,9 @@ def test_a_withdrawn_or_returned_draft_publishes_nothing_and_can_be_corrected(to
     district.post(address, values | {"verdict": "approve"})  # This page showed another last day.
     assert not Register.objects.exists()
     district.post(address, {"verdict": "return", "because": "期限过长"})
-    assert "期限过长" in read_to_do(street)
+    Notice.objects.update(read_at=SEED.at)
+    to_do = read(street.get("/inbox/"))
+    assert "期限过长" in to_do and "修改" in to_do and "阅读" not in to_do
     assert "未作任何修改" in read(submit(street, ends_on="2020-12-31"))
     street.post(f"/imports/{key}/cancellation/")
     assert "期限过长" not in read_to_do(street)

@@ -11,6 +11,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.core.rule_files.versions import find_published, require_highest_number
 from taizhang.core.rule_files.wording import Wording
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
+from taizhang.domain.registers.actions.versions.announcement import announce_register
 from taizhang.domain.registers.actions.versions.succession import move_entries_to_version
 from taizhang.domain.registers.catalogue.year_end import describe_finishing
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -132,6 +133,8 @@ def publish_version(definition: RegisterDefinition, succession: Succession | Non
         move_entries_to_version(register, succession, by)
         details["correcting"] = succession.correcting
     note(Note(PUBLISHED, register, by, details=details))
+    if definition.version == 1:
+        announce_register(register, by)
     return register
 
 

@@ -8,6 +8,8 @@ from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.duties.actions.decisions import drop_decisions
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.notices.actions.notifications import withdraw_notices
+from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
@@ -51,6 +53,7 @@ def withdraw_register(*, code: str, because: str, by: Actor) -> Register | None:
         update_rollovers(earlier, by.on)
         return earlier
     _cancel_imports(code, by)
+    withdraw_notices(kind=Kind.REGISTER_ISSUED, about_ids=[latest.pk])
     Rollover.objects.filter(register_code=code).delete()
     if not Entry.objects.of(code).exists():
         Layout.objects.filter(register_code=code).delete()
