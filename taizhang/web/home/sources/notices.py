@@ -56,9 +56,15 @@ def _describe(row: Unread) -> ToDo:
         note,
         url,
         "mail",
-        gettext("Correct") if row.kind in OF_RETURNS else pgettext("inbox", "Read"),
+        _name_action(row.kind),
         due_on=row.day,
         urgent=RULES[row.kind].urgent,
         section=Section.NEWS if row.kind in NEWS else Section.WAITING,
         is_appointment=row.day is not None,
     )
+
+
+def _name_action(kind: Kind) -> str:
+    if kind in OF_RETURNS:
+        return gettext("Correct")
+    return gettext("Fill in") if kind is Kind.REGISTER_ISSUED else pgettext("inbox", "Read")
