@@ -20,16 +20,13 @@ from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.typed_names import NAMED, build_not_one_error, find_meant_organization, match_places
 
 OFFERED = 12  # The most suggestions shown while the user types.
-TYPED = (
-    *("q", "under", "into", "to", "leader", "person", "organization", "street", "office"),
-    *("secretary", "deputy_secretary", "publicity", "discipline", "commissioner", "commissioner_2", "commissioner_3"),
-)
 
 
 @page(Permission.ORGS_VIEW)
 def organization_choices(request: PageRequest) -> HttpResponse:
     """Suggest organisations in the user's scope that contain the text being typed."""
-    places = match_places(within(request, Placement.objects.all()), _typed(request))[:OFFERED]
+    _name, words = _read_input(request)
+    places = match_places(within(request, Placement.objects.all()), words)[:OFFERED]
     offered = [(place.organization.code, place.name) for place in places]
     return render_page(request, "orgs/choices.html", {"offered": offered})
 
@@ -37,8 +34,8 @@ def organization_choices(request: PageRequest) -> HttpResponse:
 @page(Permission.PEOPLE_VIEW)
 def person_choices(request: PageRequest) -> HttpResponse:
     """Suggest members in scope whose name contains the text being typed, with their identifiers."""
-    name = next((name for name in TYPED if request.GET.get(name)), "person")
-    offered = suggest_people_in_reach(request, request.GET.get(name, ""), Permission.PEOPLE_VIEW)
+    name, words = _read_input(request)
+    offered = suggest_people_in_reach(request, words, Permission.PEOPLE_VIEW)
     return render_page(request, "orgs/people.html", {"offered": offered, "name": name})
 
 
@@ -95,8 +92,10 @@ def _named(rows: QuerySet[Membership], key: UUID | str) -> Person:
     return first_or_refuse(memberships, build_not_one_error(str(key), [])).person
 
 
-def _typed(request: PageRequest) -> str:
-    return next((request.GET[name] for name in TYPED if request.GET.get(name)), "")
+def _read_input(request: PageRequest) -> tuple[str, str]:
+    """Return the name and the text of the input that asks for suggestions, whatever its form calls it."""
+    name = request.headers.get("HX-Trigger-Name") or next(iter(request.GET), "")
+    return name, request.GET.get(name, "")
 
 
 def _members(request: PageRequest, query: str, permission: Permission) -> QuerySet[Any, Any]:

@@ -88,6 +88,15 @@ def test_a_street_has_no_groups(signed_in):
     assert signed_in("street_officer").get("/organizations/410103010/groups/").status_code == 422
 
 
+def test_suggestions_answer_an_input_of_any_name(signed_in):
+    client = signed_in("secretary")
+    for name in ("recipient", "other"):
+        page = client.get("/people/choices/", {name: "zjh"}).text
+        assert "周建华" in page and f'name="{name}"' in page
+    typed = {"visits_on": "2018-05-01", "branch": "hj"}
+    assert "HJ1" in client.get("/organizations/choices/", typed, headers={"HX-Trigger-Name": "branch"}).text
+
+
 def test_suggestions_reach_no_further_than_their_reader(signed_in):
     client = signed_in("secretary")
     assert "HJ1" in client.get("/organizations/choices/?under=hj").content.decode()
