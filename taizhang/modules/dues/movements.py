@@ -12,7 +12,7 @@ from django.db.models.functions import Coalesce, TruncYear
 
 from taizhang.modules.dues.calculation.amounts import ZERO
 from taizhang.modules.dues.calculation.balances import Balance
-from taizhang.modules.dues.calculation.cash import Movement, Opening, list_opening_movements, mark_own_remittances
+from taizhang.modules.dues.calculation.cash import Movement, Opening, list_opening_movements, list_own_remittances
 from taizhang.modules.dues.calculation.months import CENTRAL_FROM
 from taizhang.modules.dues.models import CashEntry, Payment, Remittance, State
 
@@ -48,9 +48,10 @@ def load_movements(
     for key, own_openings in openings.items():
         for opening in own_openings:
             movements[key] += list(list_opening_movements(opening, movements[key]))
+    booked = {key: [movement for movement in own if movement.day <= on] for key, own in movements.items()}
     for key in with_own_funds:
-        movements[key] = list(mark_own_remittances(movements[key]))
-    return {key: [movement for movement in own if movement.day <= on] for key, own in movements.items()}
+        booked[key] += list(list_own_remittances(booked[key]))
+    return booked
 
 
 def _add_reversal(movement: Movement, reversed_on: date | None) -> list[Movement]:
@@ -106,7 +107,7 @@ def _sum_received(keys: Collection[UUID], on: date, by_year: bool) -> Iterator[G
     rows = Remittance.objects.in_books(F("decided_on")).filter(
         receiver__in=keys, state=State.ACCEPTED, decided_on__lte=on
     )
-    sums = _group(rows, by_year, owner="receiver", dated="decided_on").annotate(
+    sums = _group(rows, by_year, owner="receiver", dated="sent_on").annotate(
         up=Sum("amount", filter=Q(is_return=False), default=ZERO),
         down=Sum("amount", filter=Q(is_return=True), default=ZERO),
         central_in=Sum("central"),

@@ -1,5 +1,7 @@
 """Pass dues up the tree or return them, and confirm that they arrived."""
 
+from datetime import date
+from decimal import Decimal
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
@@ -105,13 +107,15 @@ def take_over_dues(*, organization_id: UUID, sender_code: str, by: Actor) -> Rem
             N_("Open the page again to see where things stand."),
             code="dues.nothing-left",
         )
+    sent_on = _find_undone_day(key, organization_id, balance.held) or by.on
     remittance = Remittance(
         organization_id=key,
         receiver_id=organization_id,
         is_return=False,
         amount=balance.held,
         central=min(balance.held, balance.central),
-        sent_on=by.on,
+        sent_on=sent_on,
+        booked_on=find_booking_day(sent_on, find_first_open_day(key, by.on)),
         state=State.ACCEPTED,
         decided_on=by.on,
         decided_by_name=by.name,
@@ -170,6 +174,20 @@ def reopen_remittance(*, remittance: Remittance, by: Actor) -> None:
         report_booking(remittance.organization_id, remittance.booked_on or remittance.sent_on)
         mark_withdrawn(Remittance.objects.filter(pk=remittance.pk), by)
     note(Note("dues.reopen", remittance, by))
+
+
+def _find_undone_day(sender_id: UUID, receiver_id: UUID, amount: Decimal) -> date | None:
+    """Find the day on which an ended organisation sent `amount`, if the receipt of that money was undone.
+
+    A takeover keeps this day. With a new one, money that the receiver has passed on would be due a second time.
+    """
+    sent = Remittance.objects.filter(organization=sender_id, receiver=receiver_id, amount=amount)
+    undone = sent.filter(state=State.ACCEPTED).exclude(withdrawn_at=None).order_by("withdrawn_at").last()
+    if undone is None:
+        return None
+    first_day = max(undone.sent_on, find_first_open_day(sender_id, date.max))
+    is_still_held = all(total.held >= amount for total in load_affected_totals(sender_id, first_day))
+    return undone.sent_on if is_still_held else None
 
 
 def _let_wait(remittance: Remittance, is_declined: bool, by: Actor) -> None:

@@ -15,8 +15,8 @@ from taizhang.modules.dues.calculation.balances import NOTHING, Balance
 class Movement:
     """What an entry changes in an account on one day.
 
-    `dated_on` is the day on which the money moved. It is earlier than `day` for a late entry or a reversal, which are
-    booked after a locked period.
+    `dated_on` is the day on which the money moved. It is earlier than `day` for a receipt that was confirmed later,
+    and for a late entry or a reversal, which are booked after a locked period.
     """
 
     day: date
@@ -62,23 +62,22 @@ def list_opening_movements(opening: Opening, movements: Sequence[Movement]) -> I
             yield Movement(max(day, opening.reversed_on), date.min, Balance(adjustment=ZERO - amount), opening.id)
 
 
-def mark_own_remittances(movements: Iterable[Movement]) -> Iterator[Movement]:
-    """Yield `movements`, marking the part of each remittance that was paid from the opening balance or interest.
+def list_own_remittances(movements: Iterable[Movement]) -> Iterator[Movement]:
+    """Yield movements that mark what an account with `movements` passed up from its opening balance or interest.
 
-    That part exceeds what was owed at the end of its day, and does not count towards later receipts.
+    That is what exceeds all that was paid or sent to it up to the same day. It does not count towards later receipts.
+    Only the days on which the money moved matter, so the result is the same whenever a receipt is confirmed or booked.
     """
-    total = NOTHING
-    parts = defaultdict[UUID | None, Decimal](Decimal)
-    for movement in sorted(movements, key=lambda each: (each.day, each.balance.passed_on > 0)):
-        sent = movement.balance.passed_on
-        if sent > 0:
-            owed = max(total.taken_in - total.passed_on + total.own_out, ZERO)
-            parts[movement.source_id] = max(min(sent - owed, total.own_funds), ZERO)
-        # The reversal of a remittance gives the same part back.
-        part = parts[movement.source_id].copy_sign(sent) if sent else ZERO
-        marked = replace(movement, balance=replace(movement.balance, own_out=part))
-        total += marked.balance
-        yield marked
+    before = NOTHING
+    marked = ZERO
+    for day, total in list_daily_totals(replace(movement, day=movement.dated_on) for movement in movements):
+        sent = total.passed_on - before.passed_on
+        excess = total.passed_on - total.taken_in - marked
+        part = min(sent, excess, total.own_funds - marked)
+        if part > 0:
+            marked += part
+            yield Movement(day, day, Balance(own_out=part))
+        before = total
 
 
 def list_daily_totals(movements: Iterable[Movement]) -> list[tuple[date, Balance]]:

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from taizhang.modules.dues.calculation.balances import NOTHING, Balance
-from taizhang.modules.dues.calculation.cash import Movement, mark_own_remittances
+from taizhang.modules.dues.calculation.cash import Movement, list_own_remittances
 
 
 def build(**amounts: int) -> Balance:
@@ -27,7 +27,8 @@ def test_a_reversed_remittance_goes_back_to_the_opening_balance():
     first, later = date(2018, 3, 1), date(2018, 4, 1)
     sent = Movement(first, first, build(passed_on=340))
     movements = [sent, sent.reverse(later), Movement(first, first, build(opening=500, received=40))]
-    assert sum((movement.balance for movement in mark_own_remittances(movements)), NOTHING).to_pass_on == 40
+    movements += list(list_own_remittances(movements))
+    assert sum((movement.balance for movement in movements), NOTHING).to_pass_on == 40
 
 
 def test_too_much_passed_on_is_a_negative_balance():
