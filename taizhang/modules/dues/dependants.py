@@ -1,12 +1,15 @@
 """Declare what is built on payments and receipts of dues: refunds, remittances, expenses, the month's record."""
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Sum
+from django.utils.formats import date_format
+from django.utils.translation import gettext
 
 from taizhang.core.dependants import Basis, Dependant, Follow, Refuse, declare
 from taizhang.core.stored_faults import note_faults
 from taizhang.domain.duties.models import Seal
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.kernel.errors import N_
+from taizhang.kernel.text.money import format_yuan
 from taizhang.modules.dues.actions.records import find_emptied_approvals, find_stale_records, update_records
 from taizhang.modules.dues.calculation.balances import PURPOSES
 from taizhang.modules.dues.models import CashEntry, Payment, Remittance
@@ -59,6 +62,13 @@ def _find_payers_without_membership(among: Q) -> QuerySet[Person]:
     return Person.objects.filter(among, ~is_member, Exists(totals.filter(person=OuterRef("pk"))))
 
 
+def _describe_overdraft(overdraft: Overdraft) -> str:
+    shortfall = overdraft.shortfall
+    return gettext("{name} is short of up to {amount} yuan from {day}").format(
+        name=overdraft.name, amount=format_yuan(shortfall.amount), day=date_format(shortfall.first_day)
+    )
+
+
 def _link_outgoings(overdraft: Overdraft) -> str:
     total = overdraft.shortfall.total
     if total.spent:
@@ -101,7 +111,7 @@ declare(
         ],
         find=find_overdrafts,
         policy=Refuse(
-            N_("More dues would be paid out than were received at {rows}."),
+            N_("More dues would be paid out than were received: {rows}."),
             N_(
                 "First withdraw the expense, remittance or refund, or record the money that came in. If a remittance "
                 "is confirmed, its receiver must first undo that."
@@ -109,7 +119,7 @@ declare(
         ),
         fault=N_("The balance of dues is negative. Have the payments and remittances checked."),
         address=_link_outgoings,
-        label=lambda overdraft: f"{overdraft.name} ({overdraft.shortfall.first_day})",
+        label=_describe_overdraft,
     )
 )
 declare(

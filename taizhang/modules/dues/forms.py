@@ -33,7 +33,7 @@ from taizhang.modules.dues.entries import (
 from taizhang.modules.dues.labels import describe_month
 from taizhang.modules.dues.members import Member
 from taizhang.modules.dues.models import CashEntry
-from taizhang.web.orgs.forms import PersonField
+from taizhang.web.orgs.forms import PersonField, PickedPerson
 from taizhang.web.ui.forms import DayField, EntryForm, TextField
 from taizhang.web.ui.pages import PageRequest
 
@@ -218,7 +218,10 @@ class ReturnForm(RemittanceForm):
 
 
 class ExpenseForm(EntryForm):
-    """The form for an expense. It asks for a grant's recipient only if `names_recipient`."""
+    """The form for an expense. It asks for a grant's recipient only if `names_recipient`.
+
+    In a correction, it begins with the values of the `withdrawn` expense.
+    """
 
     entry_class = ExpenseEntry
     id = forms.UUIDField(widget=forms.HiddenInput, initial=uuid7)
@@ -228,13 +231,17 @@ class ExpenseForm(EntryForm):
         required=False, help_text=_("Only for a grant. Only those who keep this account see the name.")
     )
 
-    def __init__(self, data: Any, request: PageRequest, *, names_recipient: bool) -> None:
-        super().__init__(data, initial={"dated_on": request.today})
+    def __init__(self, data: Any, request: PageRequest, withdrawn: CashEntry | None, *, names_recipient: bool) -> None:
+        super().__init__(data, initial=read_cash_entry(withdrawn) if withdrawn else {"dated_on": request.today})
         self.fields["decided_on"].help_text = _("Dues may be spent only after a collective decision.")
         recipient: Any = self.fields["recipient"]
         recipient.request = request
         if not names_recipient:
             del self.fields["recipient"]
+        elif withdrawn and (person := withdrawn.recipient):
+            recipient.known = {str(person.pk): person}
+            recipient.choices = [(str(person.pk), person.name)]
+            self.initial["recipient"] = PickedPerson(person.name, str(person.pk))
 
     def clean_recipient(self) -> UUID | None:
         """Return the ID of the chosen member."""
@@ -294,6 +301,12 @@ class BandForm(forms.Form):
     def band(self) -> Band | None:
         """The cleaned row as a `Band`, or None if it has no kind of payer."""
         return Band(**self.cleaned_data) if self.cleaned_data.get("kind") else None
+
+
+def read_cash_entry(cash_entry: CashEntry) -> dict[str, Any]:
+    """Return the values of an expense or of interest, without the recipient, as a form's initial data."""
+    names = ("amount", "dated_on", "decided_on", "voucher")
+    return {"purpose": cash_entry.kind, **{name: getattr(cash_entry, name) for name in names}}
 
 
 def list_paid_through(year: int) -> list[tuple[str, str]]:

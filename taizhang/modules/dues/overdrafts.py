@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet, Value
@@ -26,6 +27,7 @@ class Shortfall:
     first_day: date
     last_day: date
     total: Balance
+    amount: Decimal  # The most that is missing on one of the days.
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,10 +96,12 @@ def _find_last_shortfall(movements: Iterable[Movement], *, is_committee: bool) -
     shortfall = None
     is_open = False
     for day, total in list_daily_totals(movements):
-        is_overdrawn = total.is_overdrawn(is_committee=is_committee)
-        if is_overdrawn and not is_open:
-            shortfall = Shortfall(day, date.max, total)
-        elif shortfall and is_open and not is_overdrawn:
+        shortage = total.find_shortage(is_committee=is_committee)
+        if shortage and not is_open:
+            shortfall = Shortfall(day, date.max, total, shortage)
+        elif shortfall and shortage:
+            shortfall = replace(shortfall, amount=max(shortfall.amount, shortage))
+        elif shortfall and is_open:
             shortfall = replace(shortfall, last_day=day - ONE_DAY)
-        is_open = is_overdrawn
+        is_open = bool(shortage)
     return shortfall

@@ -121,11 +121,11 @@ def test_the_lines_of_a_statement_add_up_to_its_balance(town):
 
     # The second branch has recorded nothing, which is not the same as having collected nothing.
     assert {item.amount for item in list_items(placement(town.second, TODAY), load_account(town.second))} == {None}
-    rows = compose_statement(placement(town.street, TODAY), TODAY).blocks[-1].rows
+    rows = compose_statement(placement(town.street, TODAY), TODAY).blocks[-2].rows
     assert [row[1:] for row in rows[:2]] == [(("20.00",), ("4.00",), ("70.00",), ("54.00",)), (("未登记",),) * 4]
 
     send(town.first, 50)
-    assert "有50.00元尚待接收方确认" in str(compose_statement(placement(town.street, TODAY), TODAY).blocks[-2])
+    assert "有50.00元尚待接收方确认" in str(compose_statement(placement(town.street, TODAY), TODAY).blocks[-3])
 
 
 @pytest.mark.parametrize(("year", "day"), [(2017, OLD_YEAR), (2018, TODAY), (2019, date(2019, 1, 1))])

@@ -1,5 +1,6 @@
 """Expenses and the opening balance: no day is overdrawn, and only the keeper learns who received a grant."""
 
+import re
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -69,7 +70,7 @@ def test_nothing_that_an_expense_was_paid_from_is_undone_although_later_money_wo
     received = receive(town, 50, may(3))
     expense = spend(town.street, 151, may(4))
     receive(town, 900, may(5))
-    with pytest.raises(Refused, match=r"2018-05-04.*/expenses/"):
+    with pytest.raises(Refused, match=r"100\.00.*/expenses/"):
         withdraw(opening)
     assert find_refusal(withdraw, earned) == "overdrawn"
     assert find_refusal(remittances.reopen_remittance, remittance=received, by=BY) == "overdrawn"
@@ -161,6 +162,57 @@ def test_what_is_remitted_from_own_funds_does_not_count_towards_later_receipts(t
     assert [load_total(town.street, may(day)).to_pass_on for day in (2, 3, 4)] == [0, 100, 70]
 
 
+@pytest.mark.parametrize("is_locked", [False, True])
+def test_a_receipt_that_is_undone_and_confirmed_again_is_not_due_twice(town, is_locked):
+    open_account(town.street, 500, JANUARY)
+    received = receive(town, 100, MARCH)
+    send(town.street, 100, MARCH)
+    if is_locked:
+        store_lock(town.district, "2018-Q1", date(2018, 4, 10))
+    remittances.reopen_remittance(remittance=received, by=BY)
+    assert load_total(town.street).to_pass_on == 0
+    confirm(received)
+    assert (load_total(town.street).held, load_total(town.street).to_pass_on) == (500, 0)
+
+
+def test_a_takeover_that_is_undone_and_repeated_is_not_due_twice(town):
+    open_account(town.street, 500, JANUARY)
+    give(town.member.person, 100, MARCH)
+    merge_organizations(organization=town.first, into=town.second, on=may(1), because="合并", by=BY)
+    take_over = partial(remittances.take_over_dues, organization_id=town.street.pk, sender_code=town.first.code)
+    taken = take_over(by=acting_on(may(2)))
+    send(town.street, 100, may(3))
+    remittances.reopen_remittance(remittance=taken, by=BY)
+    take_over(by=BY)
+    assert (load_total(town.street).held, load_total(town.street).to_pass_on, load_total(town.first).held) == (
+        500,
+        0,
+        0,
+    )
+
+
+def test_money_that_is_passed_on_before_its_receipt_is_confirmed_is_not_due_twice(town):
+    open_account(town.street, 500, JANUARY)
+    give(town.member.person, 100, may(1))
+    waiting = send(town.first, 100, may(1))
+    send(town.street, 130, may(2))
+    receive(town, 40, may(3))
+    assert load_total(town.street).to_pass_on == 40
+    confirm(waiting, may(4))
+    assert (load_total(town.street).held, load_total(town.street).to_pass_on) == (510, 40)
+
+
+def test_the_real_balance_still_contains_a_receipt_that_is_confirmed_again(town):
+    received = receive(town, 100, MARCH)
+    send(town.street, 100, MARCH)
+    receive(town, 100, MARCH)
+    open_account(town.street, 500, APRIL)
+    before = load_total(town.street)
+    remittances.reopen_remittance(remittance=received, by=BY)
+    confirm(received)
+    assert (load_total(town.street).held, load_total(town.street).to_pass_on) == (500, before.to_pass_on)
+
+
 def test_the_real_balance_contains_all_earlier_entries_whenever_they_are_made(town):
     receive(town, 900, date(2017, 6, 1))
     open_account(town.street, 300, JANUARY)
@@ -214,6 +266,14 @@ def test_only_the_keeper_names_and_sees_the_recipient_of_a_grant(town, settings)
     for address in ("expenses/", "expenses/?format=print", "cash-book/"):
         page = above.get(account + address).text
         assert ("记-5" in page, member.name in page) == (True, False)
+    stored = CashEntry.objects.get(kind="hardship")
+    withdraw(stored)
+    again = f"{account}expenses/new/?again={stored.pk}"
+    assert again in keeper.get(account + "expenses/").text
+    form = keeper.get(again).text
+    assert all(f'value="{value}"' in form for value in ("500.00", "记-5", may(3), member.name))
+    assert re.search(rf'value="{member.pk}"[^>]*checked', form) and re.search('value="hardship"[^>]*selected', form)
+    assert member.name not in above.get(again).text
     grant = {"purpose": "hardship", "recipient_id": member.pk}
     assert find_refusal(spend, town.street, 5, by=actor(town.district_officer), **grant) == "no-grant"
     assert find_refusal(spend, town.unit, 5, **grant) == "recipient"

@@ -101,6 +101,9 @@ def test_both_statements_equal_the_calculation_by_hand_and_each_amount_opens_its
         statement = compose_statement(placement(two_years.street, TODAY), on)
         table = next(block for block in statement.blocks if hasattr(block, "rows"))
         assert [(label, amount) for (label,), (amount,) in table.rows] == list(expected.items())
+        signatures = statement.blocks[-1]
+        assert signatures.heads == ("公布单位", "制表人（签字）", "负责人（签字、盖章）")
+        assert signatures.rows[0][0] == (statement.signed_by,)
 
         page = office.get(f"/dues/?year={on.year}").text
         links = re.findall(r'<a class="tz-number" href="([^"]*cash-book[^"]*)"[^>]*>([^<]*)', page)

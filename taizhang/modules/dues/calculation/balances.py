@@ -100,9 +100,9 @@ class Balance:
         """Return the largest possible expense. A branch spends only what was returned to it."""
         return self.returnable if is_committee else min(self.returnable, self.refunded - self.spent)
 
-    def is_overdrawn(self, *, is_committee: bool) -> bool:
-        """Check whether the cash is negative, or a branch has spent what it has to pass on."""
-        return self.held < 0 or (not is_committee and self.spent > self.refunded)
+    def find_shortage(self, *, is_committee: bool) -> Decimal:
+        """Return the amount by which the cash is negative, or a branch has spent what it has to pass on."""
+        return max(-self.held, ZERO if is_committee else self.spent - self.refunded, ZERO)
 
 
 NOTHING = Balance()

@@ -18,6 +18,7 @@ from taizhang.modules.dues.calculation.balances import PURPOSES
 from taizhang.modules.dues.models import CashEntry
 
 DOCUMENT_LANGUAGE = "zh-hans"
+SIGNATURE_HEIGHT = 25  # In millimetres.
 
 
 class ItemKind(NamedTuple):
@@ -88,6 +89,7 @@ def compose_statement(place: Placement, on: date) -> Document:
             blocks.append(Paragraph((sentence.format(amount=format_yuan(Decimal(unconfirmed))),)))
         if senders:
             blocks.append(_list_senders(senders))
+        blocks.append(_build_signatures(place))
         title = gettext("%(name)s: Party dues in %(year)s") % {"name": place.name, "year": on.year}
     return Document(Form.PLAIN, "", title, tuple(blocks), signed_by=place.name, signed_on=on)
 
@@ -125,6 +127,18 @@ def _list_senders(senders: Sequence[tuple[Placement, Account]]) -> Table:
     numeric = range(1, len(heads))
     widths = (7, *(3 for _column in numeric))
     return Table(heads, tuple(rows), widths, gettext("Organisations below, in yuan"), frozenset(numeric))
+
+
+def _build_signatures(place: Placement) -> Table:
+    """Build the table that names the issuer, and has room for the signatures and the seal."""
+    heads = (
+        pgettext("dues", "Published by"),
+        gettext("Signature of the preparer"),
+        gettext("Signature of the head, and seal"),
+    )
+    return Table(
+        heads, (((place.name,), ("",), ("",)),), (1, 1, 1), gettext("Signatures and seal"), row_height=SIGNATURE_HEIGHT
+    )
 
 
 def _format_amount(amount: Decimal | None) -> str:

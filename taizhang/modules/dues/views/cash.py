@@ -1,6 +1,6 @@
 """Pages of expenses, interest and the opening balance, and the cash book behind the yearly statement."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from datetime import date
 from uuid import UUID
 
@@ -15,8 +15,9 @@ from taizhang.kernel.text.money import format_yuan
 from taizhang.modules.dues.accounts import find_first_open_day, find_opening, load_accounts
 from taizhang.modules.dues.actions import cash
 from taizhang.modules.dues.calculation.amounts import ZERO
+from taizhang.modules.dues.calculation.balances import PURPOSES
 from taizhang.modules.dues.entries import ExpenseEntry, InterestEntry, OpeningEntry
-from taizhang.modules.dues.forms import ExpenseForm, InterestForm, OpeningForm
+from taizhang.modules.dues.forms import ExpenseForm, InterestForm, OpeningForm, read_cash_entry
 from taizhang.modules.dues.lookups import REMIT, VIEW, find_entry, find_last_day, is_keeper
 from taizhang.modules.dues.models import CashEntry
 from taizhang.modules.dues.papers.cash_book import list_cash_lines
@@ -25,6 +26,7 @@ from taizhang.modules.dues.views.context import account_url, build_context, subm
 from taizhang.web.reports.views.printouts import requested_year
 from taizhang.web.ui.areas import sees_area
 from taizhang.web.ui.http import redirect_back, see_other, show_message
+from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 from taizhang.web.ui.shortcuts import render_form
 
@@ -54,7 +56,8 @@ def new_expense(request: PageRequest, code: str) -> HttpResponse:
     """Record what dues were spent on."""
     place = find_organization(request, code)
     key = place.organization_id
-    form = ExpenseForm(request.POST or None, request, names_recipient=is_keeper(request, place))
+    withdrawn = _find_withdrawn(request, place, PURPOSES)
+    form = ExpenseForm(request.POST or None, request, withdrawn, names_recipient=is_keeper(request, place))
     most = load_accounts([key], request.today)[key].total.find_spendable(is_committee=place.kind in REVIEWING)
     lead = gettext("Up to %(amount)s yuan can be spent.") % {"amount": format_yuan(max(most, ZERO))}
 
@@ -69,7 +72,9 @@ def new_expense(request: PageRequest, code: str) -> HttpResponse:
 def new_interest(request: PageRequest, code: str) -> HttpResponse:
     """Record the interest on a committee's account."""
     place = find_organization(request, code)
-    form = InterestForm(request.POST or None, initial={"dated_on": request.today})
+    withdrawn = _find_withdrawn(request, place, [CashEntry.Kind.INTEREST])
+    initial = read_cash_entry(withdrawn) if withdrawn else {"dated_on": request.today}
+    form = InterestForm(request.POST or None, initial=initial)
 
     def act() -> CashEntry:
         entry = InterestEntry(organization_id=place.organization_id, id=form.cleaned_data["id"], **form.entry_values)
@@ -107,6 +112,13 @@ def cash_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     cash.withdraw_cash_entry(cash_entry=find_entry(request, CashEntry.objects.all(), key, REMIT), by=request.by)
     show_message(request, gettext("Withdrawn."))
     return redirect_back(request, reverse("dues:home"))
+
+
+def _find_withdrawn(request: PageRequest, place: Placement, kinds: Collection[str]) -> CashEntry | None:
+    """Find the withdrawn entry of `place` that the parameter `again` names, whose values a form offers again."""
+    keys = list(read_identifiers([request.GET.get("again", "")]))
+    entries = CashEntry.objects.filter(pk__in=keys, organization=place.organization_id, kind__in=kinds)
+    return entries.exclude(withdrawn_at=None).select_related("recipient").first()
 
 
 def _record(
