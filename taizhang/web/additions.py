@@ -244,6 +244,9 @@ gathering_page: Slot[Activity] = Slot()
 # Its lines are suggested for the agenda. A line with `meets` needs a gathering of one of those kinds.
 planning_page: Slot[ComingGathering] = Slot()
 organization_page: Slot[Placement] = Slot()
+# Its lines are a branch's open work for its briefing and its signed handover list. Unlike those of `home_page`, they
+# need only the right to view, are never limited in number, and hold nothing personal or secret.
+handover_list: Slot[Placement] = Slot()
 register_page: Slot[Register] = Slot()
 entry_page: Slot[Entry] = Slot()
 duty_page: Slot[Duty] = Slot()

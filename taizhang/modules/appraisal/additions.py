@@ -15,6 +15,7 @@ from django.utils.translation import gettext
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.models.activity import ACTIVE_STATES
 from taizhang.domain.records.rolls.talks import list_talk_codes
@@ -25,6 +26,7 @@ from taizhang.modules.appraisal.queries import find_talk_status, find_ungraded_g
 from taizhang.modules.appraisal.rules import is_appraisal
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.decision_kinds import begin_with_verb
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.desk import Desk, DeskView
 from taizhang.web.ui.pages import PageRequest
 
@@ -77,6 +79,14 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     yield Lookup(prepare(_select_disputed, branch, request.account.person_id), DisputedScore, _describe_objections)
 
 
+def add_to_handover(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Add a branch's unannounced grades and its open rounds of members' scores to its handover list."""
+    if has_permission_over(request, VIEW, place):
+        branch = place.organization_id
+        yield Lookup(prepare(find_ungraded_gatherings, branch, request.today).limit(1), Key, _describe_ungraded)
+        yield Lookup(_select_open_rounds(branch), OpenRound, _describe_unclosed)
+
+
 def add_to_duty(request: PageRequest, duty: Duty) -> Iterator[Addition]:
     """Add to the page of a duty to hold talks with members the number who have had no talk this year."""
     day = request.on
@@ -113,6 +123,11 @@ def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addit
             gettext("Write down what was said"), gettext("Optional. Only the two of you can read it."), url, "lock"
         )
         yield Lookup(own, Key, lambda rows: [line] if rows else [])
+
+
+def _describe_unclosed(rounds: list[OpenRound]) -> Iterator[ToDo]:
+    if rounds:
+        yield ToDo(gettext("The members' scores are not closed yet"), "", "", "score")
 
 
 def _describe_ungraded(gatherings: list[Key]) -> Iterator[ToDo]:

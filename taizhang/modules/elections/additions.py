@@ -29,6 +29,7 @@ from taizhang.modules.elections.terms_of_office.terms import is_due, is_overdue,
 from taizhang.modules.elections.voting.phones import is_asked_as_scrutineer
 from taizhang.web.additions import Addition, Lookup, OfficeYear, Section, ToDo
 from taizhang.web.me.cards import Sheet
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.status_lines import Line
 from taizhang.web.ui.desk import Desk, DeskView
 from taizhang.web.ui.formats import format_day, shorten_reason
@@ -85,6 +86,12 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(own, OwnTermRow, partial(_describe_own, request, desk.place))
     if desk.may(REVIEW) and desk.view is not DeskView.OWN:
         yield Lookup(prepare(_select_terms_below, desk.place.path, request.on), TermRow, _describe_below)
+
+
+def add_to_handover(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Add the elections that a branch has under way to its handover list."""
+    if has_permission_over(request, VIEW, place):
+        yield Lookup(_select_running(place.organization_id), ElectionRow, _describe_elections)
 
 
 def _select_own_term(place_id: UUID, on: date) -> QuerySet[Any, Any]:

@@ -7,6 +7,7 @@ from taizhang.modules.elections.voting import vote_lines
 from taizhang.web.additions import (
     OWN_FACTS,
     gathering_page,
+    handover_list,
     home_page,
     members_without_post,
     organization_page,
@@ -18,6 +19,8 @@ home_page.register("election votes", vote_lines.list_votes, order=9, reads=OWN_F
 home_page.register("scrutinized votes", vote_lines.list_scrutinized_votes, order=9, reads=OWN_FACTS)
 members_without_post.register("scrutinized votes", vote_lines.list_scrutinized_votes, order=9)
 home_page.register("elections", additions.add_to_home, order=10, reads=OWN_FACTS)
+handover_list.register("elections", additions.add_to_handover, order=10)
+handover_list.register("vacancies", vacancies.add_to_organization, order=10)
 home_page.register("vacancies", vacancies.add_to_home, order=10, reads=OWN_FACTS)
 decisions.register_results()
 gathering_page.register("elections", additions.add_to_gathering, order=10)

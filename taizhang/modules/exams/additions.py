@@ -28,6 +28,7 @@ from taizhang.modules.exams.secrecy import find_key_moment
 from taizhang.modules.exams.sitting_lookups import HOLD, VIEW, find_visible_exams
 from taizhang.web.additions import Act, Addition, Lookup, Section, ToDo
 from taizhang.web.me.cards import Sheet
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.orgs.people.additions import learning_page
 from taizhang.web.status_lines import Line
 from taizhang.web.ui.desk import Desk, DeskView
@@ -125,6 +126,13 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         exams = prepare(_select_open_exams, desk.place.pk, desk.place.organization_id, request.on)
         section = Section.WAITING if desk.view is DeskView.OWN else Section.OTHERS
         yield Lookup(exams.limit(MAX_HOME_LINES), OpenExam, partial(_describe_open_exams, section=section))
+
+
+def add_to_handover(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Add the open exams that are required of a branch to its handover list."""
+    if has_permission_over(request, VIEW, place):
+        exams = _select_open_exams(place.pk, place.organization_id, request.today)
+        yield Lookup(exams.exclude(basis=""), OpenExam, _describe_open_exams)
 
 
 def _offer_exam(request: PageRequest) -> Act | None:

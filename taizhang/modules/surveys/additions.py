@@ -50,6 +50,13 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(surveys.limit(MOST_LINES), SurveyRow, lambda rows: map(describe, rows))
 
 
+def add_to_handover(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Add the open surveys about a branch to its handover list."""
+    if has_permission_over(request, VIEW, place):
+        surveys = _select_open(place.organization_id, place.path, may_mark=False, today=request.today)
+        yield Lookup(surveys, SurveyRow, lambda rows: map(_describe_unclosed, rows))
+
+
 def _select_open(organization_id: UUID, path: str, may_mark: bool, today: date) -> QuerySet[Any, Any]:
     surveys = Survey.objects.filter(ballot__stage=BallotStage.OPEN)
     waiting = Q(organization=organization_id) & (Q(last_day__gte=today) | Q(is_external=False))
@@ -98,6 +105,10 @@ def _describe_open(desk: Desk, today: date, row: SurveyRow) -> ToDo:
     note = gettext("People can answer until {day}. Put up the poster.").format(day=date_format(row.last_day))
     section = Section.WAITING if desk.view is DeskView.OWN else Section.OTHERS
     return ToDo(row.title, note, url, "star", due_on=row.last_day, section=section)
+
+
+def _describe_unclosed(row: SurveyRow) -> ToDo:
+    return ToDo(row.title, "", reverse("surveys:survey", args=[row.id]), "star", due_on=row.last_day)
 
 
 def _describe_result(row: SurveyRow) -> ToDo:

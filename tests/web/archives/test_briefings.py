@@ -133,14 +133,16 @@ def test_a_crowded_district_stays_on_one_page_in_a_fixed_number_of_queries(cast,
 
     few = count_queries()
     add_idle_units(cast, 0, 40)
+    gathering(cast)
     assert count_queries() == few
     text = read_page(client, DISTRICT)
     rows = re.findall(r"^(.+)（(\d+)个党组织逾期）\|.+\|(\d+)\|", text, re.MULTILINE)
     names = [name for name, _organizations, _count in rows]
     assert names == ["五里堡街道", "区教育局", *(f"U{number:02}" for number in range(len(names) - 2))]
     street = read_page(client, STREET)
+    may = read_row(street, "5月")
     red_lights = re.search(r"红灯党组织(\d+)个", street)[1]
-    assert f"个党组织逾期）|{read_row(street, '5月')['完成率']}|{red_lights}|" in text
+    assert f"个党组织逾期）|{may['完成率']}|{may['待审核']}|{red_lights}|" in text
     all_rows = re.findall(r"\|(\d+)\|4月\d+日\|", text)
     units, left_out = map(int, re.search(r"另有(\d+)个单位未列出，其中\d+个党组织共(\d+)项", text).groups())
     assert len(all_rows) + units == 42
@@ -165,16 +167,18 @@ def test_a_branchs_briefing_has_its_open_work_but_no_applicant_and_no_members_am
     for expected in (
         "书记：周建华；组织委员：",
         "共9名：",
-        "本年登记活动1次，到会率100",
-        "本年收到130.00元，上缴100.00元，结存30.00元。已交出的款项中，100.00元尚待对方确认。",
+        "本年登记活动1次（其中已审核通过0次），到会率100",
+        "本年实际收到130.00元，上缴100.00元，结存30.00元。已交出的款项中，100.00元尚待对方确认。",
         "发展党员：在办1人（申请入党1人）",
-        "本支部经办、尚未办结的1人",
+        f"本支部经办、尚未办结的1人（{cast.member.person.name}）",
+        "已提交、待审核的记录1条：",
         "议定事项1项：修缮党员活动室（限6月30日）。",
         "未销号问题1个：党员大会缺少表决记录（限7月",
     ):
         assert expected in text
     assert [word for word in ("林晓", "77", "53", "完成率") if word in text] == []
-    assert "其他支部转来、尚未办结的1人" in read_page(signed_in("other_secretary"), "/organizations/HJ2/")
+    receiving = read_page(signed_in("other_secretary"), "/organizations/HJ2/")
+    assert f"其他支部转来、尚未办结的1人（{cast.member.person.name}）" in receiving
     assert "发展党员：生成人无权查看" in read_page(signed_in("recorder"), BRANCH)
     assert "发展党员：无。" in read_page(client, BRANCH, "?on=2018-05-01")
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
@@ -191,8 +195,11 @@ def test_the_handover_list_has_every_kind_of_open_work_and_names_both_secretarie
     plan_gathering(organization=cast.first, entry=entry, by=actor(cast.secretary))
     successor = Post.objects.get(organization=cast.first, kind=PostKind.ORGANIZATION).person
     replace_secretary(person=successor, organization=cast.first, starts_on=date(2018, 5, 10), by=duties.actor())
+    inspections.visit(cast.first)
     [page] = read_pdf_pages(signed_in("street_officer"), f"{BRANCH}handover.pdf")
     for expected in (
+        "查看党员大会记录",
+        "待完成的制度任务：",
         "议定事项1项：落实专家建议（限6月29日）。",
         "上级交办1项：走访慰问老党员",
         "退回待修改的记录1条：五月学习",
@@ -219,17 +226,19 @@ def test_terms_findings_and_probations_are_stated_when_they_fall_due(cast, signe
     assert "上次换届2015年4月1日，任期至2018年4月1日，已逾期。" in read_page(signed_in("secretary"), BRANCH)
 
 
-def test_the_handover_list_of_a_large_and_busy_branch_is_one_page_with_its_signatures(cast, signed_in):
+def test_the_handover_list_of_a_large_and_busy_branch_runs_on_rather_than_omit_open_work(cast, signed_in):
     duties.people(cast.first.placements.get(), 71)
     texts = (f"第{n}件：" + "走访困难群众，" * 20 for n in range(15))
     decisions = tuple(DecisionEntry(text=text, due_on=date(2018, 6, 30)) for text in texts)
     gathering(cast, decisions=decisions)
     officer = signed_in("street_officer")
     assert f"{BRANCH}handover.docx" in officer.get(f"{BRANCH}secretary/").text
-    [page] = read_pdf_pages(officer, f"{BRANCH}handover.pdf")
-    assert page.startswith("汇金社区第一支部交接清单") and page.count("签字：") == 3
-    assert "移交人：周建华签字" in page and "接交人：＿" in page and "印章" in page
-    assert "共80名" in page
+    first, last = read_pdf_pages(officer, f"{BRANCH}handover.pdf")
+    assert first.startswith("汇金社区第一支部交接清单") and last.count("签字：") == 3
+    assert "移交人：周建华签字" in last and "接交人：＿" in last and "印章" in last
+    assert "共80名，名单见党员名册" in first
+    assert "议定事项15项" in first and "第14件" in first + last and "未列出" not in first + last
+    [page] = read_pdf_pages(officer, f"{BRANCH}briefing.pdf")
     assert page.count("件：走访") + int(re.search(r"另有(\d+)项未列出", page)[1]) == 15
     assert "handover" not in officer.get(f"{STREET}secretary/").text
     assert "只有党支部才有交接清单" in officer.get(f"{STREET}handover.pdf").text

@@ -99,7 +99,7 @@ def test_how_to_questions_find_their_topics():
 def test_a_keyword_finds_its_help_beside_names_and_instead_of_a_number(town):
     gathering(town, title="书记交接和会议通知的提醒")
     browser = browser_of(town.street_officer)
-    topics = {"交接": "organizations", "会议通知": "plan", "提醒": "reminding", "撤销党支部": "organizations"}
+    topics = {"交接": "briefing", "会议通知": "plan", "提醒": "reminding", "撤销党支部": "organizations"}
     for text, topic in topics.items():
         hits = browser.get("/search/", {"q": text}).text.partition('id="hits"')[2].partition("</main>")[0]
         assert f'href="/help/{topic}/"' in hits, text

@@ -1,22 +1,25 @@
 """The sections of the briefing on a branch, which are what a new secretary takes over.
 
-They have no amount of a single member, no reason for an absence, and no name from a register.
+They have no amount of a single member, no reason for an absence, and no name of an applicant.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from uuid import UUID
 
 from taizhang.domain.archives.briefings import open_work
 from taizhang.domain.archives.briefings.duties import list_arrears, mention_last_year, tabulate_duties
-from taizhang.domain.archives.briefings.fitting import Enumeration, Part, Section
+from taizhang.domain.archives.briefings.fitting import Enumeration, Part, Section, take_fitting
 from taizhang.domain.archives.briefings.scope import BriefingScope
 from taizhang.domain.counts.indicators.duties.programme import list_requirements
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.models import Group, Membership, Person, Post
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.people.namesakes import distinct_member_names
+from taizhang.domain.reports.fields.printouts import SEPARATOR
 from taizhang.domain.reports.typesetting.book import Text
+from taizhang.domain.reports.typesetting.leaflet import LINE
 
 
 def list_sections(scope: BriefingScope) -> Iterator[Section]:
@@ -51,7 +54,7 @@ def _read_groups(scope: BriefingScope, names: Mapping[UUID, str], memberships: S
         leader = f"，组长{names[group.leader_id]}" if group.leader_id and group.leader_id in names else ""
         # No history is kept of who led a group or belonged to it.
         items.append(group.name if scope.on < scope.viewer.today else f"{group.name}（{sizes[group.pk]}人{leader}）")
-    return Enumeration(f"党小组{len(items)}个：", items, "个") if items else Text("未登记党小组。")
+    return Text(f"党小组{len(items)}个：{SEPARATOR.join(items)}。" if items else "未登记党小组。")
 
 
 def _read_members(names: Mapping[UUID, str], memberships: Sequence[Membership]) -> Part:
@@ -60,19 +63,27 @@ def _read_members(names: Mapping[UUID, str], memberships: Sequence[Membership]) 
     probationary = {row.person_id for row in memberships if row.standing == Standing.PROBATIONARY}
     items = [f"{name}（预备）" if key in probationary else name for key, name in names.items()]
     remark = f"（含预备党员{len(probationary)}名）" if probationary else ""
-    return Enumeration(f"共{len(names)}名{remark}：", items, "人")
+    return partial(_print_members, f"共{len(names)}名{remark}", items)
+
+
+def _print_members(count: str, names: Sequence[str], lines: int) -> Iterator[Text]:
+    """Yield all `names` if they fit into `lines`, and otherwise only their count."""
+    fits = len(take_fitting(names, lines * LINE - len(count))) == len(names)
+    yield Text(f"{count}：{SEPARATOR.join(names)}。" if fits else f"{count}，名单见党员名册。")
 
 
 def _read_gatherings(scope: BriefingScope) -> Part:
     names = {f"gatherings.held+{rule.code}": rule.short.zh for rule in list_requirements(scope.printout.catalogue)}
-    scope.load(("gatherings.held", "gatherings.attendance", *names), scope.year)
+    scope.load(("gatherings.held", "gatherings.approved", "gatherings.attendance", *names), scope.year)
     held = scope.read("gatherings.held", scope.year).part
     if not held:
         return Text("本年尚未登记活动。")
     attendance = scope.read("gatherings.attendance", scope.year)
-    lead = f"本年登记活动{held}次" + ("。" if attendance.value is None else f"，到会率{attendance.text}。")
+    approved = scope.read("gatherings.approved", scope.year).part
+    remark = f"（其中已审核通过{approved}次）" if approved < held else ""
+    lead = f"本年登记活动{held}次{remark}" + ("。" if attendance.value is None else f"，到会率{attendance.text}。")
     kinds = [f"{name}{count}次" for code, name in names.items() if (count := scope.read(code, scope.year).part)]
-    return Enumeration(f"{lead}各类记录（合并开展的分别计入）：", kinds, "类") if kinds else Text(lead)
+    return Text(f"{lead}各类记录（合并开展的分别计入）：{SEPARATOR.join(kinds)}。" if kinds else lead)
 
 
 def _list_overdue(scope: BriefingScope) -> Iterator[Part]:
@@ -81,4 +92,4 @@ def _list_overdue(scope: BriefingScope) -> Iterator[Part]:
             f"{row.requirement}{row.number}项（{'最早' if row.number > 1 else ''}{scope.name_day(row.since)}到期）"
             for row in arrears
         ]
-        yield Enumeration(f"逾期未登记{mention_last_year(scope, arrears)}：", items, "类")
+        yield Enumeration(f"逾期未登记{mention_last_year(scope, arrears)}：", items, "类", is_unfinished=True)

@@ -27,7 +27,7 @@ COLUMNS = {
 }
 RATE = "duties.rate"
 PRINTED_NOTES = ("since", "locked")
-LEGEND = "“未登记”含逾期的、未开展且已说明原因的和尚未到期的。"
+LEGEND = "表中为任务项数。“本年累计”计至本月底，另含提前完成的。“未登记”含逾期的、已说明未开展的和尚未到期的。"
 OTHERS = "“其他”为存疑、记录失实和免办待确认的任务。"
 
 

@@ -28,9 +28,9 @@ from taizhang.kernel.periods import Span, add_years
 HEADS = ("党组织", "未登记的事项", "项数", "最早到期")
 WIDTHS = (64, 66, 13, 27)
 REQUIREMENTS_WIDTH = 17  # The characters of requirements that leave room in their cell for the number of all.
-DISTRICT_HEADS = ("单位", "本月完成率", "红灯", "逾期未登记的事项", "项数", "最早到期")
-DISTRICT_WIDTHS = (56, 20, 10, 46, 11, 27)
-DISTRICT_REQUIREMENTS_WIDTH = 10
+DISTRICT_HEADS = ("单位", "本月完成率", "待审核", "红灯", "逾期未登记的事项", "项数", "最早到期")
+DISTRICT_WIDTHS = (50, 19, 13, 10, 42, 10, 26)
+DISTRICT_REQUIREMENTS_WIDTH = 9
 STANDING_LINES = 7  # The most lines of the paragraph on the units' standing.
 PROBATION_NOTICE = timedelta(days=30)
 
@@ -68,7 +68,7 @@ def _describe_month(scope: BriefingScope) -> str:
     if not held.part:
         return "本月尚未登记活动。"
     rate = "" if attendance.value is None else f"，到会率{attendance.text}"
-    return f"本月{organizations.part}个党组织登记活动{held.part}次{rate}。"
+    return f"本月{organizations.part}个党组织（含党委、党总支）登记活动{held.part}次{rate}。"
 
 
 def _read_behind(scope: BriefingScope) -> Part:
@@ -121,7 +121,10 @@ def _print_behind(
 
 
 def _print_standings(standings: Sequence[Standing], lines: int) -> Iterator[Text]:
-    items = [f"{name}{rate}" + (f"（红灯{red}个）" if red else "") for name, rate, red in standings]
+    items = []
+    for name, rate, waiting, red in standings:
+        remarks = "，".join(text for count, text in ((waiting, f"待审核{waiting}项"), (red, f"红灯{red}个")) if count)
+        items.append(f"{name}{rate}" + (f"（{remarks}）" if remarks else ""))
     if items:
         yield from Enumeration("本月完成率（按组织顺序）：", items, "个单位", most_lines=STANDING_LINES)(lines)
 
@@ -134,9 +137,9 @@ def _tabulate_arrears(scope: BriefingScope, units: Sequence[Unit]) -> Grid:
 def _tabulate_district(scope: BriefingScope, units: Sequence[Unit]) -> Grid:
     rows = []
     for name, arrears, standing in units:
-        figures = (standing.rate, str(standing.red_lights)) if standing else (NO_RATE, NO_RATE)
+        figures = (standing.rate, str(standing.waiting), str(standing.red_lights)) if standing else (NO_RATE,) * 3
         rows.append((name, *figures, *_write_cells(scope, arrears, DISTRICT_REQUIREMENTS_WIDTH)))
-    return Grid(DISTRICT_HEADS, tuple(rows), DISTRICT_WIDTHS, left=frozenset({0, 3}))
+    return Grid(DISTRICT_HEADS, tuple(rows), DISTRICT_WIDTHS, left=frozenset({0, 4}))
 
 
 def _write_cells(scope: BriefingScope, arrears: Sequence[Arrears], width: int) -> tuple[str, str, str]:

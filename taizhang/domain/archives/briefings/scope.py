@@ -1,10 +1,10 @@
 """The organisation, day and reader of a briefing, with access to the indicators that it quotes."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
 from django.utils.functional import cached_property
@@ -29,15 +29,25 @@ from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period, Span
 
 
+class Errand(NamedTuple):
+    """A piece of open work from the to-do list, with a remark on its state or else its deadline."""
+
+    title: str
+    remark: str
+    due_on: date | None
+
+
 @dataclass(frozen=True)
 class BriefingScope:
     """The organisation of a briefing, and its reader, whose `on` is the briefing's day.
 
-    An indicator that the reader may not see for the whole organisation is refused.
+    An indicator that the reader may not see for the whole organisation is refused. `errands` holds the open work of a
+    branch that its to-do list knows, such as forms and elections.
     """
 
     place: Placement
     viewer: Viewer
+    errands: Sequence[Errand] = ()
 
     @property
     def on(self) -> date:
@@ -79,6 +89,11 @@ class BriefingScope:
         term = self._parse(code)
         return self._choose_calculation(term).read(term, days)
 
+    def knows(self, code: str) -> bool:
+        """Check whether the indicator `code`, which may be a module's, exists and is visible to the reader."""
+        term = self.printout.catalogue.find(code)
+        return term is not None and self._calculation.access.may_see(term)
+
     def read_by_unit(self, code: str, days: Days) -> Counter[str]:
         """Return a count of the district's duties for each organisation directly below it, keyed by path."""
         return self.read(code, days).column.sums[PART].split(self.place.path)
@@ -103,12 +118,15 @@ class BriefingScope:
 
     def may(self, permission: Permission) -> bool:
         """Check whether the reader has `permission` over the organisation at its present position in the tree."""
-        present = find_nearest_place(self.place.organization_id, self.viewer.today)
-        return covered(self.viewer.find_visibility(permission).scope, present.path)
+        return covered(self.viewer.find_visibility(permission).scope, self._present_place.path)
 
     def name_day(self, day: date) -> str:
         """Write `day` in Chinese, with its year only if that is not the briefing's."""
         return format_month_day(day) if day.year == self.on.year else format_day(day)
+
+    @cached_property
+    def _present_place(self) -> Placement:
+        return find_nearest_place(self.place.organization_id, self.viewer.today)
 
     @cached_property
     def _calculation(self) -> Calculation:

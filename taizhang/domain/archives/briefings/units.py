@@ -13,10 +13,11 @@ NO_RATE = "—"
 
 
 class Standing(NamedTuple):
-    """A unit's completion rate of the month as it is printed, and the number of red lights at and below it."""
+    """A unit's printed completion rate of the month, the month's duties that await review, and its red lights."""
 
     name: str
     rate: str
+    waiting: int
     red_lights: int
 
 
@@ -31,12 +32,12 @@ def describe_lights(scope: BriefingScope) -> str:
 
 def read_standings(scope: BriefingScope, units: Mapping[str, Placement]) -> dict[str, Standing]:
     """Return the standing of each of the district's `units` that has duties this month or a red light, by path."""
-    owed, met = (scope.read_by_unit(code, scope.month) for code in ("duties.owed", "duties.met"))
+    owed, met, waiting = (scope.read_by_unit(f"duties.{state}", scope.month) for state in ("owed", "met", "waiting"))
     lights = count_lights(scope.place.path, find_published_day(scope.on))
     standings = {}
     for path, unit in units.items():
         red_lights = lights[path][Light.RED] if path in lights else 0
         if owed[path] or red_lights:
             rate = Measure(met[path], owed[path]).percent("zh") if owed[path] else NO_RATE
-            standings[path] = Standing(unit.short_name, rate, red_lights)
+            standings[path] = Standing(unit.short_name, rate, waiting[path], red_lights)
     return standings

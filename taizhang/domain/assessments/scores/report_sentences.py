@@ -19,6 +19,7 @@ SENTENCE_TEXTS: Mapping[str, str] = {
     "branches": N_("There are {count} branches below us."),
     "duties": N_("Of {owed} duties due from {first} to {last}, {met} were completed, {on_time} of them on time."),
     "owed": N_("From {first} to {last}, {owed} duties were due."),
+    "early": N_("A further {count} duties that are due later were completed early."),
     "made_up": N_("{made_up} of the completed duties were made up for after their due day."),
     "entered_late": N_("{entered_late} of the completed duties were recorded after the deadline."),
     "excused": N_("{excused} of the completed duties count as on time after an objection."),

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django.conf import settings
@@ -101,6 +101,13 @@ def _describe_duties(catalogue: Catalogue, calculation: Calculation, days: Span)
         yield ReportSentence("duties", {**totals, **span})
     elif totals["owed"]:
         yield ReportSentence("owed", {"owed": totals["owed"], **span})
+    year = Period.of_year(days.last.year)
+    if days.last < year.last:
+        # The ledger and the briefing include these duties in their count of the year.
+        later = Span(days.last + timedelta(days=1), year.last)
+        early = _count({"count": catalogue.parse("duties.met")}, calculation, later)
+        if early["count"]:
+            yield ReportSentence("early", early)
     for state in EXCEPTIONS:
         if count := counts[f"duties.{state}"]:
             yield ReportSentence(state, {state: count})

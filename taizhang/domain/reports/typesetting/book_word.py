@@ -49,7 +49,7 @@ def leaflet_to_docx(leaflet: Leaflet) -> bytes:
         else:
             _add_block(word, block, position)
     for line in leaflet.signatures:
-        _add_line(word, line, Style.SIGNATURE)
+        _add_line(word, line, Style.SIGNATURE).paragraph_format.keep_with_next = True
     return _save(word)
 
 

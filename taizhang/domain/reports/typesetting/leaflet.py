@@ -1,4 +1,4 @@
-"""A leaflet: a single A4 page in the type of a book, without a cover, contents or a page number."""
+"""A leaflet: a paper in the type of a book, without a cover or contents, that is meant to fit on one A4 page."""
 
 from dataclasses import dataclass
 from math import ceil
@@ -26,7 +26,7 @@ type LeafletBlock = Heading | Text | Grid
 
 @dataclass(frozen=True, slots=True)
 class Leaflet:
-    """The content of a single page. Each of `signatures` is a line that is filled in by hand."""
+    """The content of a leaflet. Each of `signatures` is a line that is filled in by hand."""
 
     title: str
     subtitle: str

@@ -5,6 +5,9 @@
 #set document(title: book.title, date: auto)
 #show: set-type
 #show: keep-names
+#set page(footer: context if counter(page).final().first() > 1 {
+  align(center, text(size: size("small"), counter(page).display("1 / 1", both: true)))
+})
 #set par(leading: leading, spacing: leading + 3pt)
 #show heading: set text(font: face("heiti"), weight: "regular", size: size("body"))
 #show heading: set block(above: leading + size("above_heading"), below: leading + 3pt)
@@ -27,4 +30,5 @@
   }
 }
 #if sys.inputs.stand-ins != "" { draw-note(sys.inputs.stand-ins) }
-#for line in book.signatures { block(above: leading + size("above_signature"), line) }
+// The signatures stay together on one page.
+#for line in book.signatures { block(above: leading + size("above_signature"), sticky: true, line) }

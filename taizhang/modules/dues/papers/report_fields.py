@@ -25,7 +25,7 @@ def _read(scope: Scope) -> FieldValues:
         ("上年结转", account.before.held),
         ("期初结存", account.year.opening),
         ("按实际结存调整", account.year.adjustment),
-        ("本年收到", account.year.taken_in),
+        ("本年实际收到", account.year.taken_in),
         ("上级返还", account.year.refunded),
         ("利息", account.year.interest),
         ("上缴", account.year.passed_on),
@@ -34,6 +34,8 @@ def _read(scope: Scope) -> FieldValues:
     )
     clauses = [f"{label}{format_yuan(amount)}元" for label, amount in amounts if amount]
     text = "，".join((*clauses, f"结存{format_yuan(account.total.held)}元。"))
+    if account.year.voluntary:
+        text += f"本年收到的党费中，党员自愿多交{format_yuan(account.year.voluntary)}元。"
     if account.total.in_transit:
         text += f"已交出的款项中，{format_yuan(account.total.in_transit)}元尚待对方确认。"
     return {"text": text}

@@ -14,10 +14,11 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import ReviewMeeting, ReviewReport, ReviewStage
 from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Post
+from taizhang.domain.orgs.models import Placement, Post
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.assessments.review_meetings.lookups import HOLD
+from taizhang.web.assessments.review_meetings.lookups import HOLD, VIEW
 from taizhang.web.ballots.lines import WaitingVote, describe_vote, select_waiting_votes
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 
@@ -38,6 +39,12 @@ def list_owed_reports(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         secretary_id = None if may_object else request.account.person_id
         reports = prepare(_select_owed, desk.place.organization_id, secretary_id, request.today)
         yield Lookup(reports, OwedReport, _describe_owed)
+
+
+def hand_over_reports(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Yield the self-reports that a branch owes, for its handover list."""
+    if has_permission_over(request, VIEW, place):
+        yield Lookup(_select_owed(place.organization_id, None, request.today), OwedReport, _describe_owed)
 
 
 def _select_owed(organization_id: UUID, secretary_id: UUID | None, today: date) -> QuerySet[Any, Any]:

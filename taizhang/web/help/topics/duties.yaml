@@ -67,7 +67,7 @@
 - code: briefing
   pages: []
   posts: [secretary, office, district_office, leader]
-  question: {zh: "上级要了解情况，能否用一页纸说清？", en: "Can I say on one page how things stand?"}
+  question: {zh: "如何打印情况一览和书记交接清单？", en: "How do I print a briefing, or a secretary's handover list?"}
   answer:
     zh: "在首页或党组织的页面点击“{Briefing}”，可查看或下载。数字与台账一致，未登记和待审核分开列出，不排名。"
     en: "Press “{Briefing}” on the home page or on an organisation's page, to read or download it. It agrees with the ledger, tells what is not recorded from what awaits review, and ranks nobody."

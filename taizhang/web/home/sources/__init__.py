@@ -11,6 +11,7 @@ from taizhang.web.additions import (
     OWN_FACTS,
     assessment_page,
     gathering_page,
+    handover_list,
     home_page,
     organization_page,
     planning_page,
@@ -52,7 +53,7 @@ from taizhang.web.years import additions as years
 
 
 def register_sources() -> None:
-    """Register the core's sources of items for the home, assessment, gathering, planning and organisation pages."""
+    """Register the core's sources of items for the home page, the handover list and other pages."""
     years.register_sources()
     assignments.register_sources()
     assessment_page.register("doubts", list_unconfirmed_records, order=1)
@@ -62,6 +63,9 @@ def register_sources() -> None:
     assessment_page.register("exemptions", exemptions.list_unconfirmed_exemptions, order=4)
     gathering_page.register("exemptions", exemptions.add_to_gathering, order=5)
     organization_page.register("exemptions", exemptions.add_to_organization, order=5)
+    handover_list.register("forms", errands.hand_over_forms, order=1)
+    handover_list.register("visits", visits.hand_over_visits, order=2)
+    handover_list.register("self-reports", review_meetings.hand_over_reports, order=3)
     planning_page.register("membership", list_membership_votes, order=80)
     planning_page.register("decisions", decisions.suggest_decisions, order=90)
     home_page.register("returned", records.list_unfinished_records, order=1, reads=OWN_FACTS)

@@ -16,7 +16,9 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import Reading
 from taizhang.domain.forms.models import Answer
+from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
@@ -44,6 +46,12 @@ def list_forms(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     scope = policy.scope(request.account, Permission.FORMS_FILL, on=request.today)
     if scope.covers(desk.place.path) and request.on == request.today:
         yield Lookup(prepare(_select_forms, desk.place.organization_id, request.today), WaitingForm, _describe_forms)
+
+
+def hand_over_forms(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Yield the forms that a branch has yet to answer, for its handover list."""
+    if has_permission_over(request, Permission.FORMS_VIEW, place):
+        yield Lookup(prepare(_select_forms, place.organization_id, request.today), WaitingForm, _describe_forms)
 
 
 def _select_forms(organization_id: UUID, today: date) -> QuerySet[Any, Any]:

@@ -15,8 +15,11 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import Visit
 from taizhang.domain.inspections.offices import office_name
+from taizhang.domain.inspections.visits.models import secret
 from taizhang.domain.inspections.visits.queries import assigned_to, visible_to_person
+from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
@@ -42,6 +45,15 @@ def list_visits(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     if desk.may(Permission.VISITS_VIEW):
         key = desk.place.organization_id
         yield Lookup(prepare(_select_coming, request, key).limit(MOST_VISITS), ComingVisit, partial(_describe, key))
+
+
+def hand_over_visits(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Yield the announced visits to a branch. An unannounced one stays off its handover list, whoever prints it."""
+    if has_permission_over(request, Permission.VISITS_VIEW, place):
+        today = request.today
+        visits = Visit.objects.coming(today).filter(~secret(today), organization=place.organization_id).placed(today)
+        rows = visits.annotate(office_name=office_name("plan__organization", today))
+        yield Lookup(rows, ComingVisit, partial(_describe, place.organization_id))
 
 
 def _select_coming(request: PageRequest, organization_id: UUID) -> QuerySet[Any, Any]:

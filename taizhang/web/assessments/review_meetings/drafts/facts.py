@@ -1,6 +1,6 @@
 """List the counted facts of a self-report that a user may read, each with the address of its rows."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from django.urls import reverse
@@ -79,6 +79,9 @@ def _build_url(sentence: ReportSentence, code: str, year: int, on: date) -> str:
         return reverse("scores:tree", args=[code, str(period)], query={"on": on.isoformat()})
     if sentence.code == "points":
         return _reverse("points:points", organization=code, year=year, on=on)
+    if sentence.code == "early":
+        later = {"since": on + timedelta(days=1), "until": period.last}
+        return _reverse("ledger:ledger", view="duties", organization=code, on=on, **later, state="done")
     if conditions := DUTY_CONDITIONS.get(sentence.code):
         due = {"since": period.first, "until": min(on, period.last), "institution": sentence.institution}
         return _reverse("ledger:ledger", view="duties", organization=code, on=on, **due, **conditions)

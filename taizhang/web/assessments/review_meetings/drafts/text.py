@@ -44,7 +44,7 @@ OUTLINE: Mapping[str, Sequence[Topic]] = {
     N_("I. What I did"): (
         Topic(
             N_("Responsibility for Party building."),
-            "duties owed unrecorded explained waiting waiver_pending waived excused nothing_left points kept",
+            "duties owed unrecorded explained waiting waiver_pending waived excused nothing_left early points kept",
             OWN_WORK,
             OWN_WORK,
         ),
