@@ -57,6 +57,17 @@ def test_every_reader_gets_the_branchs_errands_but_no_unannounced_visit(cast, si
     assert "其他待办" not in read_paper(signed_in("other_secretary"), "/organizations/HJ2/handover.docx?on=2018-05-01")
 
 
+def test_steps_in_registers_are_named_and_an_applicant_only_by_number(cast, signed_in, demo_day):
+    talk = {"name": "落实送学联系人", "secretary": "周建华", "talked_on": date(2018, 5, 2), "due_on": date(2018, 6, 20)}
+    registers.entry(registers.register("secretary-talks"), cast.first, date(2018, 5, 2), **talk)
+    admissions = registers.register("joining-the-party")
+    applicant = registers.entry(admissions, cast.first, date(2018, 5, 2), name="林晓", born_on="1995-03-04")
+    registers.step_taken(applicant, next(iter(admissions.definition.steps)))
+    text = read_paper(signed_in("secretary"), f"{BRANCH}handover.docx")
+    assert "书记面对面谈党建“落实送学联系人”（" in text and applicant.reference.zh in text and "林晓" not in text
+    assert applicant.reference.zh not in read_paper(signed_in("recorder"), f"{BRANCH}handover.docx")
+
+
 def test_the_self_report_and_the_handover_list_add_up(cast, signed_in):
     record = gathering(cast, institutions=("L04", "L05"))
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
