@@ -431,6 +431,7 @@ class HistoryEvent:
     kind: str
     on: date | None
     changes: list[Change]
+    verb: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -490,4 +491,5 @@ def _event(entry: AuditEntry, formatter: ChangeFormatter) -> HistoryEvent:
         kind="warn" if entry.verb in REMOVALS else "plain",
         on=stated_day(entry),
         changes=formatter.changes(entry),
+        verb=entry.verb,
     )

@@ -95,7 +95,7 @@ def _describe(request: PageRequest, refusal: Refused) -> Refused:
     if not events:
         return refusal
     request.knows_changes = True
-    events.sort(key=lambda event: event.at)
+    events = sorted(_omit_generated_records(events), key=lambda event: event.at)
     sentences = [_write_event(event) for event in events[-MOST_EVENTS:]]
     if names := gettext(", ").join(dict.fromkeys(event.by for event in events[:-MOST_EVENTS])):
         sentences.append(gettext("The history has earlier changes by {names}.").format(names=names))
@@ -110,6 +110,12 @@ def _describe(request: PageRequest, refusal: Refused) -> Refused:
         code=refusal.code,
         **refusal.values | values,
     )
+
+
+def _omit_generated_records(events: list[HistoryEvent]) -> list[HistoryEvent]:
+    """Leave out what a step of an election did to the record of its meeting, which only repeats that step."""
+    steps = {(event.at, event.by) for event in events if event.verb.startswith("elections.")}
+    return [event for event in events if not (event.verb.startswith("records.") and (event.at, event.by) in steps)]
 
 
 def _list_events(request: PageRequest, key: UUID, by: Actor) -> Iterator[HistoryEvent]:
