@@ -2,7 +2,7 @@
 
 All are in the first street. No result is submitted, because that would add a gathering, and the demo reproduces the
 number of gatherings in a published article. The sign-in page offers a second secretary whose term ends soon, so that a
-visitor sees the reminder to hold an election.
+visitor sees the reminder to hold an election. One more branch has a vacancy, of which its office is told.
 """
 
 from datetime import date, datetime, time
@@ -10,8 +10,9 @@ from uuid import UUID
 
 from taizhang.core.actor import Actor, Channel
 from taizhang.domain.orgs.actions.organizations import update_description
+from taizhang.domain.orgs.actions.posts import end_post
 from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.models import Organization, Post
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import N_
 from taizhang.kernel.voting.elections import count_least_candidates
@@ -21,6 +22,7 @@ from taizhang.modules.elections.choices import Contest
 from taizhang.modules.elections.entries import CountEntry, ElectionEntry
 from taizhang.modules.elections.members import find_committee_posts, load_members
 from taizhang.modules.elections.models import Election
+from taizhang.seeds import TODAY
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.steps import SeedStep
 
@@ -28,6 +30,7 @@ PREPARING = "410103001001-01"
 SHORT = "410103001010-02"
 COUNTED = "410103001001-02"
 REMINDED = "410103U69-03"
+VACANT = "410103001013-01"  # Its committee has five seats, so it can still meet with one vacant.
 LAST_ELECTION = date(2015, 10, 16)
 # The ground for leaving a member out of the vote, keyed by the member's remark in the register.
 GROUNDS = {"exempt": "immobile", "floating": "floating", "abroad": "abroad"}
@@ -41,12 +44,14 @@ def list_steps() -> list[SeedStep]:
 
 
 def create_elections() -> None:
-    """Create the three elections, and the reminder of a fourth."""
+    """Create the three elections, the reminder of a fourth, and the vacancy."""
     reminded = _Meeting(REMINDED, date(2018, 5, 29))
     update_description(organization=reminded.organization, facts={"elected_on": LAST_ELECTION}, by=reminded.by)
     _Meeting(PREPARING, date(2018, 5, 29)).prepare(date(2018, 9, 14))
     _Meeting(SHORT, date(2018, 5, 30)).fall_short()
     _Meeting(COUNTED, date(2018, 5, 30)).hold()
+    post = Post.objects.on(TODAY).get(organization__code=VACANT, kind=PostKind.DEPUTY_SECRETARY)
+    end_post(post=post, on=TODAY, by=Actor("台账", datetime.combine(TODAY, time(8), ZONE), None, Channel.SEED))
 
 
 class _Meeting:
