@@ -9,12 +9,14 @@ from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.core.language import join_sentences
+from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.names import placement, reviewer_of
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.domain.reports.typesetting.document import Block, Document, Form, Paragraph, Roll, Table, format_day
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.proceedings import CountedRound, Proceedings
+from taizhang.modules.elections.vacancies.departures import Departures, find_departures
 from taizhang.modules.elections.vacancies.rules import LEADING_POSTS
 
 DOCUMENT_NAMES: Mapping[str, StrPromise] = {
@@ -25,6 +27,7 @@ DOCUMENT_NAMES: Mapping[str, StrPromise] = {
 }
 BY_ELECTION_NAMES: Mapping[str, StrPromise] = {**DOCUMENT_NAMES, "request": _("Request to hold the by-election")}
 SIGNATURE_LINE = "_" * 10
+GAP = "_" * 6  # For words that the sender fills in.
 
 
 def list_documents(proceedings: Proceedings) -> dict[str, StrPromise]:
@@ -55,20 +58,27 @@ def _compose_request(proceedings: Proceedings, on: date) -> Document:
     contest = gettext(
         "{contest}: {seats} to be elected by secret ballot. The {number} proposed candidates are {names}."
     )
-    paragraphs = [join_sentences(*_describe_plan(proceedings)), wording.describe_members(proceedings)]
+    departures = find_departures(proceedings) if election.is_by_election else Departures([], [])
+    # Where there is no committee, the members elect these themselves.
+    leaders = [str(kind.label) for kind in departures.leading_posts] if election.seats else []
+    paragraphs = [join_sentences(*_describe_plan(proceedings, departures)), wording.describe_members(proceedings)]
     for name, seats in election.contests.items():
         people = proceedings.candidates.get(name, ())
         names = wording.join_names(proceedings, people)
         paragraphs.append(contest.format(contest=name.label, seats=seats, number=len(people), names=names))
+    if leaders:
+        plan = gettext("The committee will then meet to elect its {posts}, and report the result for approval.")
+        paragraphs.append(plan.format(posts=gettext(", ").join(leaders)))
     blocks = _build_paragraphs(*paragraphs, gettext("We ask for your approval."))
     if election.is_by_election:
-        title = gettext("Request to hold a by-election of {posts}").format(posts=wording.name_contests(election))
+        posts = gettext(", ").join([*leaders, wording.name_contests(election)])
+        title = gettext("Request to hold a by-election of {posts}").format(posts=posts)
     else:
         title = gettext("Request to hold an election")
     return _build_letter(proceedings, title, blocks, min(on, election.held_on))
 
 
-def _describe_plan(proceedings: Proceedings) -> Iterator[str]:
+def _describe_plan(proceedings: Proceedings, departures: Departures) -> Iterator[str]:
     """Yield the sentences with which a request says why and when the members are to vote."""
     election = proceedings.election
     facts = {"organization": proceedings.place.name, "day": format_day(election.held_on)}
@@ -77,6 +87,10 @@ def _describe_plan(proceedings: Proceedings) -> Iterator[str]:
     if not election.is_by_election:
         yield gettext("{organization} plans to hold its election at a meeting of its members on {day}.").format(**facts)
         return
+    for person in departures.people:
+        departure = gettext("{name} has not been {post} since {day}, because of {gap} (enter the reason).")
+        day = format_day(person.ends_on + ONE_DAY)
+        yield departure.format(name=person.name, post=person.kind.label, day=day, gap=GAP)
     if election.seats:
         vacancy = gettext("The committee has {size} seats, of which {seats} must be filled.")
         yield vacancy.format(size=election.committee_size, seats=election.seats)
@@ -115,22 +129,26 @@ def _compose_minutes(proceedings: Proceedings, _on: date) -> Document:
 
 
 def _compose_report(proceedings: Proceedings, on: date) -> Document:
+    minutes = _build_paragraphs(*wording.write_minutes(proceedings))
+    closing = _build_paragraphs(_ask_for_decision(proceedings))
+    activity = proceedings.election.activity
+    signed_on = localdate(activity.submission.submitted_at) if activity else on
+    # The few winners of a by-election need no table, which would only push the signature onto a second page.
+    if proceedings.election.is_by_election:
+        title = gettext("Report on the result of the by-election")
+        return _build_letter(proceedings, title, (*minutes, *closing), signed_on)
+    blocks = (*minutes, _build_winners(proceedings), *closing)
+    return _build_letter(proceedings, gettext("Report on the result of the election"), blocks, signed_on)
+
+
+def _build_winners(proceedings: Proceedings) -> Table:
     rows = tuple(
         ((proceedings.members[key].label,), (str(kind.label),), (str(counted.row.number),), (str(counted.votes[key]),))
         for key, kind in proceedings.posts.items()
         if (counted := proceedings.elected.get(key))
     )
     heads = (gettext("Name of the member"), gettext("Post"), gettext("Round of voting"), gettext("Votes received"))
-    blocks = (
-        *_build_paragraphs(*wording.write_minutes(proceedings)),
-        Table(heads, rows, (4, 4, 2, 2), gettext("Elected candidates"), frozenset({2, 3})),
-        *_build_paragraphs(_ask_for_decision(proceedings)),
-    )
-    activity = proceedings.election.activity
-    signed_on = localdate(activity.submission.submitted_at) if activity else on
-    if proceedings.election.is_by_election:
-        return _build_letter(proceedings, gettext("Report on the result of the by-election"), blocks, signed_on)
-    return _build_letter(proceedings, gettext("Report on the result of the election"), blocks, signed_on)
+    return Table(heads, rows, (4, 4, 2, 2), gettext("Elected candidates"), frozenset({2, 3}))
 
 
 def _ask_for_decision(proceedings: Proceedings) -> str:

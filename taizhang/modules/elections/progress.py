@@ -204,11 +204,25 @@ def list_all_warnings(proceedings: Proceedings, today: date) -> list[str]:
     if proceedings.election.confirmed_on:
         return []
     return [
+        *_explain_waiting_vacancy(proceedings, today),
         *_list_vacancy_warnings(proceedings, today),
         *list_departures(proceedings, today),
         *list_omissions(proceedings),
         *list_warnings(proceedings),
     ]
+
+
+def _explain_waiting_vacancy(proceedings: Proceedings, today: date) -> Iterator[str]:
+    """Yield a warning on how to fill seats that would stay vacant until a planned general election."""
+    election = proceedings.election
+    if election.is_by_election or election.cancelled_on or election.held_on <= today:
+        return
+    if vacant := load_seats(election.organization_id, today).vacant:
+        warning = gettext(
+            "Seats that stay vacant until this election: {vacant}. Only one election can be under way. To fill them "
+            "sooner, cancel this one, hold a by-election, and then restore this one. Nothing that you entered is lost."
+        )
+        yield warning.format(vacant=vacant)
 
 
 def _list_vacancy_warnings(proceedings: Proceedings, today: date) -> Iterator[str]:

@@ -7,9 +7,11 @@ from uuid import UUID
 
 import docx
 import lxml.html
+import pypdfium2
 import pytest
 from django.urls import reverse
 
+from taizhang.core.models import AuditEntry
 from taizhang.core.safeguards.doubts import listen_for_doubts
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
@@ -18,7 +20,7 @@ from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.posts import appoint_person, end_post
 from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Organization, Person, Post
+from taizhang.domain.orgs.models import Organization, Person, Placement, Post
 from taizhang.domain.orgs.tree.committees import find_branches_without_committee
 from taizhang.kernel.periods import Period
 from taizhang.modules.elections.actions import confirmation, preparation, voting
@@ -26,7 +28,9 @@ from taizhang.modules.elections.choices import Contest
 from taizhang.modules.elections.entries import ElectionEntry
 from taizhang.modules.elections.members import find_sitting
 from taizhang.modules.elections.models import Election
+from taizhang.modules.elections.vacancies.areas import load_vacancies
 from taizhang.modules.elections.vacancies.seats import Tenure, count_seats, load_seats
+from taizhang.web.ui.submissions.seen import SEEN_FIELD
 from tests.modules.elections.stages import CONFIRMED_ON, LAST_ELECTION, confirmed, find_refusal
 from tests.support.factories import orgs
 from tests.support.factories.modules.elections import DAY, Meeting, add_members, by_election
@@ -123,6 +127,10 @@ def test_a_vacancy_is_seen_and_filled_on_the_pages_with_one_return(vacancy):
     secretary, office = (seen_lately(browser_of(person)) for person in (town.secretary, town.street_officer))
     assert "缺额1名" in secretary.get("/").text
     assert "缺额1名" in office.get("/organizations/HJ1/").text
+    assert "班子有缺额的党组织：1个" in office.get("/inbox/?view=messages").text
+    listed = office.get("/elections/?state=vacant").text
+    assert ("缺额1名" in listed, "/organizations/HJ2/" in listed) == (True, False)
+    assert "筹备补选" in secretary.get("/elections/").text
     assert "换届" not in read_trail(secretary, OPENING)
     assert secretary.post(OPENING, {"held_on": DAY, "seats": 1}).status_code == 303
     held = Meeting(Election.objects.get(is_by_election=True), actor(town.secretary))
@@ -134,19 +142,24 @@ def test_a_vacancy_is_seen_and_filled_on_the_pages_with_one_return(vacancy):
 
     assert find_refusal(held.nominate, town.secretary.pk, held.now.eligible[0]) == "elections.person"
     assert find_refusal(held.nominate, held.now.eligible[0]) == "elections.too-few-candidates"
-    [winner] = held.nominate(*held.now.eligible[:2]).call_roll().count().now.elected
+    held.nominate(*held.now.eligible[:2])
+    assert "收到批复后" in secretary.get(page).text
+    [winner] = held.call_roll().count().now.elected
     assert f'value="{vacancy.kind}" selected' in secretary.get(f"{page}posts/").text
     held.do(voting.assign_posts, posts={winner: PostKind.COMMISSIONER})
     held.submit()
     office.post(f"{page}return/", {"because": "分工有误"})
     assert "分工有误" in secretary.get("/").text
+    seen = AuditEntry.objects.latest("number").number
     held.do(voting.assign_posts, posts={winner: vacancy.kind})
     held.submit()
+    stale = office.post(f"{page}confirmation/", {SEEN_FIELD: seen}, follow=True, HTTP_REFERER=page).text
+    assert ("报送选举结果" in stale, "修改记录" in stale) == (True, False)
     assert "补选" in office.get("/inbox/").text
     office.post(f"{page}confirmation/")
 
     assert find_sitting(town.first.pk)[winner] == vacancy.kind
-    assert "缺额" not in office.get("/organizations/HJ1/").text
+    assert "缺额" not in office.get("/organizations/HJ1/").text + office.get("/inbox/?view=messages").text
     request, report = (read_paper(secretary, held, kind) for kind in ("request", "report"))
     assert "关于补选委员的请示" in request
     assert "委员会设委员3名，现需补选1名" in request
@@ -171,13 +184,21 @@ def test_the_committee_elects_a_sitting_member_secretary_and_a_revocation_leaves
     before = list_posts(town.first)
     [(rising, kind)] = find_sitting(town.first.pk).items()
     held = vacancy.open(seats=2).nominate().call_roll().count()
+    office = browser_of(town.street_officer)
+    request = read_paper(office, held, "request")
+    assert "关于补选书记、委员的请示" in request
+    assert f"{town.secretary.person.name}同志因______（请填写原因），自2018年5月2日起不再担任书记。" in request
+    assert request.count("不再担任") == 2
     one, other = held.now.elected
     two_secretaries = dict.fromkeys((rising, one), PostKind.SECRETARY)
     assert find_refusal(held.do, voting.assign_posts, posts=two_secretaries) == "elections.secretary"
     held.do(voting.assign_posts, posts={rising: PostKind.SECRETARY, one: kind})
     vacancy.decide(held.submit())
     assert find_sitting(town.first.pk) == {rising: PostKind.SECRETARY, one: kind, other: PostKind.COMMISSIONER}
-    assert "报请批准" in read_paper(browser_of(town.street_officer), held, "report")
+    assert "报请批准" in read_paper(office, held, "report")
+    assert read_paper(office, held, "request") == request
+    report = office.get(reverse("elections:document", args=[held.election.pk, "report", "pdf"]))
+    assert len(pypdfium2.PdfDocument(report.getvalue())) == 1
 
     vacancy.decide(held, confirmation.revoke_confirmation, because="材料不全")
     assert list_posts(town.first) == before
@@ -235,10 +256,26 @@ def test_a_general_election_follows_a_cancelled_by_election_which_cannot_return(
     assert find_refusal(held.do, preparation.restore_election) == "elections.superseded"
 
 
+def test_a_planned_general_election_explains_the_vacancy_and_makes_way_for_a_by_election(vacancy):
+    town = vacancy.town
+    by, secretary = actor(town.secretary), browser_of(town.secretary)
+    entry = ElectionEntry(held_on=date(2018, 9, 14), seats=3)
+    planned = Meeting(preparation.open_election(organization=town.first, entry=entry, by=by), by)
+    assert "将在2018年9月14日换届时一并选出" in secretary.get("/inbox/?view=later").text
+    assert "如需先行补选" in secretary.get(OPENING, follow=True).text
+    planned.do(preparation.cancel_election)
+    vacancy.decide(vacancy.hold())
+    page = reverse("elections:election", args=[planned.election.pk])
+    assert page in secretary.get("/elections/new/?organization=HJ1").text
+    planned.do(preparation.restore_election)
+    assert "如需先行补选" not in secretary.get(page).text
+
+
 def test_a_committee_keeps_the_size_with_which_it_was_elected():
     first = confirmed().town.first
     end_post(post=first.posts.filter(starts_on=CONFIRMED_ON).first(), on=CONFIRMED_ON, by=SEED)
     assert load_seats(first.pk, CONFIRMED_ON).vacant == 1
+    assert load_vacancies(Placement.objects.on(CONFIRMED_ON), CONFIRMED_ON, CONFIRMED_ON) == {first.pk: 1}
 
 
 def test_a_small_branch_elects_its_deputy_secretary_and_then_another_deputy(vacancy):

@@ -14,6 +14,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.modules.elections.choices import ElectionStage
 from taizhang.modules.elections.terms_of_office.terms import is_due, is_overdue
+from taizhang.modules.elections.vacancies.areas import load_vacancies
 from taizhang.web.ui import clock
 from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
@@ -27,6 +28,7 @@ STATE_LABELS = {
     "under_way": _("Election under way"),
     "submitted": _("Waiting for review"),
     "unknown": _("Last election not known"),
+    "vacant": _("Vacancy on the committee"),
 }
 WORKBOOK_STAGES = {
     ElectionStage.SUBMITTED: pgettext_lazy("workbook", "awaiting confirmation"),
@@ -59,7 +61,7 @@ TERM_LISTING = Listing(
     cached=True,
     chips=(
         Chip(STATE_LABELS["overdue"], "state", "overdue", alarm=True),
-        *(Chip(STATE_LABELS[state], "state", state) for state in ("unprepared", "under_way", "submitted")),
+        *(Chip(STATE_LABELS[state], "state", state) for state in ("unprepared", "under_way", "submitted", "vacant")),
     ),
 )
 
@@ -90,6 +92,8 @@ class TermFilter(Filter):
 
     def select(self, rows: Any, on: date) -> Any:
         """Filter `rows` by the chosen `state` as of `on`. An unknown state matches nothing."""
+        if self.state == "vacant":
+            return rows.filter(organization__in=list(load_vacancies(rows, on, clock.today())))
         conditions = {
             "": Q(),
             "due": is_due(on),

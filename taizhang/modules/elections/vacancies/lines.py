@@ -1,4 +1,4 @@
-"""The line that says how many members a committee lacks, on its page and on its home page."""
+"""The lines that say how many members a committee lacks: on its page, its home page and that of its office."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -7,32 +7,40 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, QuerySet
+from django.db.models import QuerySet, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import join_sentences
 from taizhang.core.statements import prepare
 from taizhang.domain.orgs.models import Placement
-from taizhang.modules.elections.lookups import VIEW, WRITE, may
+from taizhang.modules.elections.lookups import REVIEW, VIEW, WRITE, may
 from taizhang.modules.elections.models import Election
+from taizhang.modules.elections.vacancies.areas import AreaTenure, count_vacancies, select_area_tenures
 from taizhang.modules.elections.vacancies.seats import WITHOUT_MEETING, Tenure, count_seats, select_tenures
-from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.ui.desk import Desk
+from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.ui.desk import Desk, DeskView
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
 
 @dataclass(frozen=True, slots=True)
 class TenureRow(Tenure):
-    """A committee post, and whether its organisation has an election or by-election under way."""
+    """A committee post, with the election or by-election that its organisation has under way, if any."""
 
-    is_electing: bool
+    election_id: UUID | None
+    election_on: date | None
+    is_by_election: bool | None
 
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Add the vacancy of the user's own committee to the later work, until an election is opened."""
+    """Add the vacancy of the user's own committee to the later work, and tell an office of those below it."""
     if desk.may(WRITE) and _can_show(request, desk.place):
         rows = prepare(_select_rows, desk.place.organization_id)
         yield Lookup(rows, TenureRow, partial(_describe_own, desk.place, request.on))
+    if desk.may(REVIEW) and desk.view is not DeskView.OWN and request.on == request.today:
+        below = prepare(_select_below, desk.place.path, request.on)
+        yield Lookup(below, AreaTenure, partial(_describe_below, request.on))
 
 
 def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:
@@ -53,9 +61,24 @@ def _can_show(request: PageRequest, place: Placement) -> bool:
 
 
 def _select_rows(organization_id: UUID) -> QuerySet[Any, Any]:
-    is_electing = Exists(Election.objects.under_way().filter(organization=organization_id))
-    rows: QuerySet[Any, Any] = select_tenures(organization_id).annotate(is_electing=is_electing)
+    elections = Election.objects.under_way().filter(organization=organization_id)
+    rows: QuerySet[Any, Any] = select_tenures(organization_id).annotate(
+        election_id=Subquery(elections.values("pk")),
+        election_on=Subquery(elections.values("held_on")),
+        is_by_election=Subquery(elections.values("is_by_election")),
+    )
     return rows
+
+
+def _select_below(path: str, on: date) -> QuerySet[Any, Any]:
+    return select_area_tenures(Placement.objects.on(on).under(path), on)
+
+
+def _describe_below(on: date, rows: list[AreaTenure]) -> Iterator[ToDo]:
+    if number := len(count_vacancies(rows, on)):
+        title = gettext("Organisations with a vacancy on the committee: {number}").format(number=number)
+        url = reverse("elections:terms", query={"state": "vacant"})
+        yield ToDo(title, gettext("Fill the vacancy promptly"), url, "people", section=Section.NEWS)
 
 
 def _describe_own(place: Placement, on: date, rows: list[TenureRow]) -> Iterator[ToDo]:
@@ -73,6 +96,15 @@ def _describe(place: Placement, on: date, may_open: bool, rows: list[TenureRow])
     note = gettext("{filled} of {size} seats are filled.")
     url = reverse("organization_profile", args=[code])
     line = ToDo(title, note.format(filled=seats.filled, size=seats.size), url, "people")
-    if may_open and not rows[0].is_electing:
+    row = rows[0]
+    if may_open and row.election_on is None:
         line = replace(line, action=gettext("Prepare the by-election"), url=build_by_election_url(code))
+    elif row.election_on and row.election_on > on and not row.is_by_election:
+        planned = gettext("The election planned for {day} will fill the committee.")
+        line = replace(
+            line,
+            note=join_sentences(line.note, planned.format(day=format_day(row.election_on))),
+            url=reverse("elections:election", args=[row.election_id]),
+            action=gettext("Fill it sooner") if may_open else "",
+        )
     yield line

@@ -57,9 +57,14 @@ class Seats:
 
 def select_tenures(organization_id: UUID | OuterRef) -> QuerySet[Any, Any]:
     """Select an organisation's committee posts, annotated with the fields of `Tenure`."""
+    return select_all_tenures().filter(organization=organization_id)
+
+
+def select_all_tenures() -> QuerySet[Any, Any]:
+    """Select the committee posts of all organisations, annotated with the fields of `Tenure`."""
     term_starts_on = Coalesce(OuterRef("organization__elected_on"), Value(date.min))
     last = Election.objects.confirmed().filter(organization=OuterRef("organization"), held_on__gte=term_starts_on)[:1]
-    return Post.objects.filter(organization=organization_id, kind__in=COMMITTEE_POSTS).annotate(
+    return Post.objects.filter(kind__in=COMMITTEE_POSTS).annotate(
         elected_on=F("organization__elected_on"),
         confirmed_on=Subquery(last.values("confirmed_on")),
         confirmed_size=Subquery(last.values("committee_size")),

@@ -1,6 +1,7 @@
 """Pages that list the terms of office, and show an election, its ballot papers and its documents."""
 
 from dataclasses import replace
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -33,13 +34,15 @@ from taizhang.modules.elections.results.decisions import describe_result
 from taizhang.modules.elections.results.handover import awaits_access
 from taizhang.modules.elections.terms_of_office.lists import TERM_LISTING, TermFilter
 from taizhang.modules.elections.terms_of_office.terms import is_due, is_overdue, with_terms
+from taizhang.modules.elections.vacancies.areas import load_vacancies
+from taizhang.modules.elections.vacancies.lines import build_by_election_url
 from taizhang.modules.elections.voting.ballot_paper import lay_out_paper
 from taizhang.modules.elections.voting.dropped_rounds import find_dropped_rounds
 from taizhang.modules.elections.voting.phones import find_phone_vote, find_supervisors
 from taizhang.web.ui import clock
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, cached_for_user, page, render_page, within
 
 
 @page(VIEW)
@@ -52,6 +55,7 @@ def term_list(request: PageRequest) -> HttpResponseBase:
         last_election_id=Subquery(elections.general().filter(confirmed_on__isnull=False).values("pk")[:1]),
         by_election_id=Subquery(elections.under_way().filter(is_by_election=True).values("pk")),
     )
+    find_vacancies = partial(load_vacancies, places, request.on, request.today)
     context = {
         "numbers": places.aggregate(
             due=Count("pk", filter=is_due(request.on)),
@@ -60,6 +64,8 @@ def term_list(request: PageRequest) -> HttpResponseBase:
         ),
         "may_open": lambda place: may(request, WRITE, place.path),
         "opening_url": build_opening_url,
+        "vacancies": cached_for_user(request, ("vacancies",), find_vacancies),
+        "by_election_url": build_by_election_url,
         "on": request.on,
     }
     listing = replace(TERM_LISTING, select=lambda rows, asked: asked.select(rows, request.on))

@@ -76,9 +76,17 @@ def new_election(request: PageRequest) -> HttpResponse:
         "members": members,
         "voters": voters,
         "is_by_election": is_by_election,
+        "cancelled": None if is_by_election else _find_cancelled(place),
         "by_election_url": build_by_election_url(place.organization.code),
     }
     return render_form(request, "elections/new.html", form, context)
+
+
+def _find_cancelled(place: Placement) -> Election | None:
+    """Find a general election of this term that was cancelled, for example to hold a by-election first."""
+    since = place.organization.elected_on or date.min
+    elections = Election.objects.general().filter(organization=place.organization_id, held_on__gt=since)
+    return elections.filter(cancelled_on__gt=since).order_by("-cancelled_on", "-id").first()
 
 
 def _propose_by_election(

@@ -20,7 +20,7 @@
     en: "When a member leaves the committee, the vacancy is shown under later work and on the organisation's page. A by-election fills only the vacant seats, in the same steps as any election. It leaves the term as it is. The office above puts commissioners on file and approves a secretary or deputy, and the posts begin on that day."
   steps:
     - {zh: "点击缺额旁的“{Prepare the by-election}”。未显示缺额的，在[/elections/]点击“{Prepare the election}”，再点击“{Only fill a vacant seat instead}”。", en: "Press “{Prepare the by-election}” beside the vacancy. If none is shown, open [/elections/], press “{Prepare the election}” and then “{Only fill a vacant seat instead}”."}
-    - {zh: "勾选候选人，下载请示报上级；当天清点人数、录入计票结果。", en: "Tick the candidates, and send the request to the office above. On the day, call the roll and enter the count."}
+    - {zh: "勾选候选人，下载请示，填写离任原因后报上级；收到批复后召开大会，清点人数、录入计票结果。", en: "Tick the candidates, write the reason for the vacancy into the request, and send it to the office above. Once it has replied, call the roll and enter the count."}
     - {zh: "填写分工，点击“{Submit the result}”。委员会从现任委员中选出书记的，一并修改其职务。", en: "Enter the posts and press “{Submit the result}”. If the committee elected a sitting member secretary, change that member's post too."}
 - code: own-election
   pages: [/me/election/]
