@@ -21,6 +21,7 @@ from taizhang.kernel.errors import N_, Refused
 
 WITHOUT_RIGHTS = (Registration.SUSPENDED, Registration.EXPELLED)
 ABSENT_BIRTHDAY = "records.birthday-absent"
+UNNAMED_BIRTHDAY = "records.birthday-unnamed"
 
 
 class BirthdayGathering(NamedTuple):
@@ -31,6 +32,7 @@ class BirthdayGathering(NamedTuple):
     codes: Collection[str]  # The codes of the gathering's requirements that ask for political birthdays.
     people: Collection[UUID]
     absent: Collection[UUID] = ()  # The people on the gathering's roll who were not there.
+    has_headcount: bool = False  # Whether the record has only numbers of people, as one from an old list does.
 
 
 def list_birthday_codes(on: date) -> list[str]:
@@ -88,10 +90,16 @@ def find_waiting_members(organization_id: UUID, month: date, on: date) -> QueryS
 def find_birthday_warnings(honoured: BirthdayGathering) -> Iterator[Refused]:
     """Yield warnings about the members whom a record names for their political birthday.
 
-    They concern absence, a second birthday in one year, probation, or an unknown day of admission. This takes at most
-    one query.
+    They concern absence, a second birthday in one year, probation, or an unknown day of admission. A record that names
+    nobody gets a warning too, unless it has only a headcount. This takes at most one query.
     """
     if not honoured.people:
+        if honoured.codes and not honoured.has_headcount:
+            yield Refused(
+                N_("The record counts as a political birthday, but names nobody for it."),
+                N_("Name the members or, if none was held, remove this type of activity."),
+                code=UNNAMED_BIRTHDAY,
+            )
         return
     others = Mention.objects.filter(
         ~is_false(None, "activity"),

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
-from taizhang.domain.records.birthdays import ABSENT_BIRTHDAY
+from taizhang.domain.records.birthdays import ABSENT_BIRTHDAY, UNNAMED_BIRTHDAY
 from taizhang.domain.records.entries.plan import RecordPreview
 from taizhang.domain.records.reviews.doubts import BACKDATED, COMBINATION, GAPS, NO_AMOUNT, NO_CONTENT, describe_doubts
 from taizhang.domain.records.rolls.attendance import BIRTHDAYS
@@ -49,6 +49,7 @@ class Note(NamedTuple):
     text: str
     weight: NoteSeverity
     is_fixed_by_files: bool = False
+    removable_kind: str = ""  # The code of a kind of gathering that a button in the note removes from the record.
 
 
 def collect_notes(sheet: FormPage) -> dict[str, list[Note]]:
@@ -62,6 +63,13 @@ def collect_notes(sheet: FormPage) -> dict[str, list[Note]]:
         for part, note in _list_warnings(sheet, preview):
             notes[part].append(note)
     return dict(notes)
+
+
+def describe_unnamed_birthday(sheet: FormPage) -> str:
+    """Return the warning that the form claims a political birthday for nobody, or "" if it does not."""
+    if BIRTHDAYS not in sheet.asked.named.values() or sheet.preview is None:
+        return ""
+    return next((note.text for note in _question_birthdays(sheet.preview) if note.removable_kind), "")
 
 
 def _list_refusals(sheet: FormPage, preview: RecordPreview | None) -> Iterator[tuple[str, Note]]:
@@ -84,8 +92,8 @@ def _list_warnings(sheet: FormPage, preview: RecordPreview) -> Iterator[tuple[st
     if sheet.revises is None and not preview.problems:
         for text in _describe_missed_duties(sheet, preview):
             yield "held_on", Note(text, NoteSeverity.WARNING)
-    for text in _question_birthdays(sheet, preview):
-        yield "roll", Note(text, NoteSeverity.WARNING)
+    for note in _question_birthdays(preview):
+        yield "roll", note
     if sheet.plan and sheet.plan.day != sheet.day:
         # A draft keeps its day when the gathering is postponed.
         text = gettext("This gathering is planned for {day}. Check the date.").format(day=format_day(sheet.plan.day))
@@ -95,12 +103,15 @@ def _list_warnings(sheet: FormPage, preview: RecordPreview) -> Iterator[tuple[st
         yield "times", Note(text, NoteSeverity.HINT)
 
 
-def _question_birthdays(sheet: FormPage, preview: RecordPreview) -> Iterator[str]:
+def _question_birthdays(preview: RecordPreview) -> Iterator[Note]:
     """Yield a warning if a meeting includes the political birthdays of absent members, or of nobody."""
-    yield from (remark.sentence(gettext) for remark in preview.remarks if remark.code == ABSENT_BIRTHDAY)
-    codes = [code for code, asks in preview.asked.named.items() if asks == BIRTHDAYS]
-    if preview.asked.roll and not sheet.keeps_headcount and any(not sheet.typed.named[code] for code in codes):
-        yield gettext("Nobody is ticked for a political birthday. If none was held, go back and untick it.")
+    for remark in preview.remarks:
+        if remark.code == ABSENT_BIRTHDAY:
+            yield Note(remark.sentence(gettext), NoteSeverity.WARNING)
+        # A political birthday that is held by itself is refused if it names nobody.
+        elif remark.code == UNNAMED_BIRTHDAY and preview.turnout.attended:
+            kind = next(code for code, asks in preview.asked.named.items() if asks == BIRTHDAYS)
+            yield Note(remark.sentence(gettext), NoteSeverity.WARNING, removable_kind=kind)
 
 
 def _describe_consequence(code: str, preview: RecordPreview) -> str:

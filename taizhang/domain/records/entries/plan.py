@@ -29,7 +29,14 @@ from taizhang.domain.points.rules import Award, PointSource, calculate_awards
 from taizhang.domain.records.birthdays import BirthdayGathering, find_birthday_warnings
 from taizhang.domain.records.duties.lateness import costs_points
 from taizhang.domain.records.entries.context import CandidateDuty, EntryContext, RecordedEntry, SubmittedRolls
-from taizhang.domain.records.entries.entry import RecordEntry, VoteOutcome, check_quorums, count_vote, find_shares
+from taizhang.domain.records.entries.entry import (
+    Headcount,
+    RecordEntry,
+    VoteOutcome,
+    check_quorums,
+    count_vote,
+    find_shares,
+)
 from taizhang.domain.records.entries.validation import find_problems
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.models.activity import ACTIVE_STATES, Presence
@@ -191,7 +198,10 @@ def find_stored_remarks(activity: Activity, asked: RecordRequirements) -> Iterat
     if codes := [code for code, asks in asked.named.items() if asks == BIRTHDAYS]:
         people = set(activity.mentions.filter(institution__in=codes).values_list("person_id", flat=True))
         absent = activity.attendances.exclude(presence=Presence.PRESENT).values_list("person_id", flat=True)
-        gathering = BirthdayGathering(activity.pk, activity.held_on, codes, people, set(absent) if asked.roll else ())
+        has_headcount = Headcount.of(activity) is not None
+        gathering = BirthdayGathering(
+            activity.pk, activity.held_on, codes, people, set(absent) if asked.roll else (), has_headcount
+        )
         yield from find_birthday_warnings(gathering)
 
 
@@ -215,7 +225,8 @@ def _find_honoured(plan: RecordPlan) -> BirthdayGathering:
     people = {key for code in codes for key in mentions[code]}
     present = {mark.person_id for mark in plan.turnout.marks if mark.came}
     absent = people - present if plan.asked.roll and plan.turnout.marks else ()
-    return BirthdayGathering(plan.entry.id, plan.entry.held_on, codes, people, absent)
+    has_headcount = plan.entry.headcount is not None
+    return BirthdayGathering(plan.entry.id, plan.entry.held_on, codes, people, absent, has_headcount)
 
 
 @dataclass(frozen=True)

@@ -20,6 +20,8 @@ MOST_COLUMNS = 3
 SEAT_WIDTHS: tuple[int, ...] = (2, 4, 6)  # The relative widths of a number, a name and a signature.
 SPARE_LINES = 2  # For guests, and for members who arrive after the sheet was printed.
 ROWS_ON_A_PAGE = 15  # This leaves room for a title and a place that need two lines each.
+CHARACTERS_IN_A_LINE = 28
+THEME_LABEL_LENGTH = 5  # The characters before the theme, including the indent.
 
 
 def write_notice(plan: Any, published: Collection[str], site: str) -> str:
@@ -51,10 +53,11 @@ def compose_papers(plan: Any, roll: Roll) -> Document:
         turnout = gettext("Expected: {expected}. Present: ____. On leave: ____.").format(
             expected=len(roll.expected_ids)
         )
-        sheet_lines = (holder, *_list_facts(replace(summary, theme="")), turnout)
+        theme, rows_on_a_page = _fit_theme(summary.theme, len(roll.lines))
+        sheet_lines = (holder, *_list_facts(replace(summary, theme=theme)), turnout)
         sheet_blocks: tuple[Paragraph | Table, ...] = (
             *(Paragraph((line,)) for line in sheet_lines),
-            _build_sign_in_table(roll),
+            _build_sign_in_table(roll, rows_on_a_page),
         )
         sheet_title = gettext("Sign-in sheet: {kinds}").format(kinds=summary.kinds)
         if not plan.agenda:
@@ -85,14 +88,25 @@ def _quote_agenda(agenda: Sequence[str], published: Collection[str]) -> list[str
     return lines
 
 
-def _build_sign_in_table(roll: Roll) -> Table:
+def _fit_theme(theme: str, people: int) -> tuple[str, int]:
+    """Return the theme to print on the sign-in sheet, and the number of rows that fit below it.
+
+    The theme is left out if the sheet would need a second page only because of it.
+    """
+    rows = ROWS_ON_A_PAGE - ceil((THEME_LABEL_LENGTH + len(theme)) / CHARACTERS_IN_A_LINE)
+    if not theme or rows < 1 or rows * MOST_COLUMNS < people <= ROWS_ON_A_PAGE * MOST_COLUMNS:
+        return "", ROWS_ON_A_PAGE
+    return theme, rows
+
+
+def _build_sign_in_table(roll: Roll, rows_on_a_page: int) -> Table:
     """Build the table of names and empty boxes. It is passed around, so it gives no reason for leave or exemption.
 
     It has as few columns as fit on one page, and at most three. Spare lines never begin a page.
     """
     names = [line.label for line in sorted(roll, key=lambda line: not line.counts)]
-    columns = min(ceil((len(names) + SPARE_LINES) / ROWS_ON_A_PAGE), MOST_COLUMNS)
-    if len(names) + SPARE_LINES <= columns * ROWS_ON_A_PAGE:
+    columns = min(ceil((len(names) + SPARE_LINES) / rows_on_a_page), MOST_COLUMNS)
+    if len(names) + SPARE_LINES <= columns * rows_on_a_page:
         names += [""] * SPARE_LINES
     names += [""] * (-len(names) % columns)
     heads = [gettext("No."), pgettext("person", "Name"), gettext("signature")]

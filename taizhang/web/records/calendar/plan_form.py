@@ -26,6 +26,7 @@ from taizhang.web.ui.forms import EntryForm, parse_day
 from taizhang.web.ui.pages import PageRequest
 
 Choices = Sequence[tuple[str, str]]
+OCCASION = "suggested_for"  # The hidden input that says for which day and kinds the page showed its suggestions.
 
 
 class TickedTextsField(forms.Field):
@@ -88,17 +89,44 @@ class PlanForm(EntryForm):
         return self.suggest(day or self.initial["day"], self.chosen_kinds) if self.suggest else Suggestions()
 
     @property
+    def occasion(self) -> str:
+        """The day and kinds that the ticks apply to. A half-typed or impossible day leaves them as they were."""
+        current = "" if "day" in self.errors else self.suggestions.occasion
+        return current or self.data.get(OCCASION, "")
+
+    @cached_property
+    def outdated_ticks(self) -> list[str]:
+        """The texts that were ticked for another day or other kinds, and are not suggested for the present ones."""
+        ticked = [text for name in self.suggestion_fields for text in self[name].value() or ()]
+        if not ticked or self.data.get(OCCASION, "") in ("", self.occasion):
+            return []
+        suggested = {suggestion.text for suggestion in (*self.suggestions.themes, *self.suggestions.items)}
+        return [text for text in ticked if text not in suggested]
+
+    def list_ticked(self, name: str) -> list[str]:
+        """List the texts that stay ticked in the field `name`."""
+        return [text for text in self[name].value() or () if text not in self.outdated_ticks]
+
+    def clean(self) -> dict[str, Any] | None:
+        """Refuse a form that was submitted before it showed the suggestions for its new day or kinds."""
+        if self.outdated_ticks:
+            self.add_error(
+                None, gettext("The day or the type of activity has changed. Check the theme and the agenda.")
+            )
+        return super().clean()
+
+    @property
     def offered_themes(self) -> list[Suggestion]:
         """The suggested themes that the plan does not have yet."""
         stored = self.initial.get("theme", "")
         taken = [theme.text for theme in self.suggestions.themes if theme.text in stored]
-        return list_offered(self.suggestions.themes, self["suggested_themes"].value() or (), taken)
+        return list_offered(self.suggestions.themes, self.list_ticked("suggested_themes"), taken)
 
     @property
     def offered_items(self) -> list[Suggestion]:
         """The suggested agenda items that the plan does not have yet."""
         taken = self.initial.get("agenda", "").splitlines()
-        return list_offered(self.suggestions.items, self["suggested_items"].value() or (), taken)
+        return list_offered(self.suggestions.items, self.list_ticked("suggested_items"), taken)
 
     @property
     def entry(self) -> PlanEntry:

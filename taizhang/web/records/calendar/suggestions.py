@@ -37,12 +37,16 @@ class Suggestion:
 
 @dataclass(frozen=True, slots=True)
 class Suggestions:
-    """The suggested themes and agenda items for one gathering, and the requirements that it is held under."""
+    """The suggested themes and agenda items for one gathering, and the requirements that it is held under.
+
+    `occasion` identifies the day and the kinds that they were collected for.
+    """
 
     themes: Sequence[Suggestion] = ()
     items: Sequence[Suggestion] = ()
     rules: Sequence[RequirementRule] = ()
     offices: Sequence[OfficeTheme] = ()
+    occasion: str = ""
 
 
 def collect_suggestions(request: PageRequest, gathering: ComingGathering) -> Suggestions:
@@ -55,7 +59,8 @@ def collect_suggestions(request: PageRequest, gathering: ComingGathering) -> Sug
     items = [Suggestion(item, office.office_name, is_from_office=True) for office in offices for item in office.items]
     lines = [*read_lines(planning_page.collect(request, gathering)), *_list_owed(gathering, request.today)]
     items += filter(None, (_fit(line, rules, gathering.day) for line in lines))
-    return Suggestions(themes, items, rules, offices)
+    occasion = " ".join([gathering.day.isoformat(), *sorted(gathering.kinds)])
+    return Suggestions(themes, items, rules, offices, occasion)
 
 
 def list_offered(suggestions: Sequence[Suggestion], ticked: Sequence[str], taken: Collection[str]) -> list[Suggestion]:

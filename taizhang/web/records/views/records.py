@@ -74,7 +74,7 @@ from taizhang.web.records.lookups import (
     record_not_found,
 )
 from taizhang.web.records.moved_plans import INPUT, PlanQuestion
-from taizhang.web.records.notes import collect_notes
+from taizhang.web.records.notes import collect_notes, describe_unnamed_birthday
 from taizhang.web.records.part_inputs import RecordPart
 from taizhang.web.records.parts import KINDS, PARTS
 from taizhang.web.records.second_looks import build_second_look_card
@@ -288,6 +288,9 @@ def _submit_merged(request: PageRequest, sheet: FormPage, *, key: UUID) -> HttpR
     if sheet.is_roll_unseen:
         request_to_check = join_sentences(sheet.roll_changes, gettext("Check the roll, and mark who was absent."))
         sheet.typed.wrong.setdefault("roll", []).append(request_to_check)
+    if sheet.part and sheet.part.owns("roll") and (warning := describe_unnamed_birthday(sheet)):
+        # The page of the roll has neither warnings nor kinds, so the whole form asks.
+        sheet.typed.wrong["institutions"] = [warning]
     question = PlanQuestion.of(sheet)
     if question.is_open:
         sheet.typed.wrong[INPUT] = [gettext("A similar gathering was planned for another day. Say whether this is it.")]

@@ -13,6 +13,7 @@ from taizhang.domain.duties.packs.in_force import find_pack
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.actions.reviews import send_back_record
+from taizhang.domain.records.entries.entry import Headcount
 from taizhang.domain.records.entries.plan import find_stored_remarks
 from taizhang.domain.records.models import Activity, GatheringPlan
 from taizhang.domain.records.month_themes import ThemeEntry
@@ -24,13 +25,14 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.support.factories.orgs import FOUNDED, SEED, person
 from tests.support.factories.records import gathering_plan
-from tests.support.scenarios.district import actor
+from tests.support.scenarios.district import actor, gathering
 from tests.web.procedures.admission_helpers import publish
 from tests.web.records.calendar.helpers import read, store_theme
 
 pytestmark = pytest.mark.slow
 NEW = "/calendar/plans/new/?organization=HJ1"
 SUGGESTIONS = "/calendar/plans/suggestions/?organization=HJ1"
+UNNAMED = "未列出过政治生日的党员"
 TYPED = {"institutions": ["L05"], "day": "2018-05-25", "place": "社区二楼"}
 
 
@@ -137,7 +139,8 @@ def test_a_duty_offers_preparing_until_it_has_a_plan_and_again_when_that_is_canc
 
 
 def test_a_branch_of_thirty_signs_on_the_back_of_the_agenda_with_a_member_who_joined_meanwhile(signed_in, cast):
-    plan = gathering_plan(cast.first, day=date(2018, 5, 25), agenda=("学习党章", "讨论转正"))
+    theme = "学习新宪法，争做守法护法模范；不忘初心，牢记使命，建设美丽社区"
+    plan = gathering_plan(cast.first, day=date(2018, 5, 25), agenda=("学习党章", "讨论转正"), theme=theme)
     committee = gathering_plan(cast.first, "L02")
     missing = 29 - Membership.objects.filter(organization=cast.first).count()
     names = [f"欧阳{first}{last}" for first in "春夏秋冬东" for last in "梅兰竹菊松"][:missing]
@@ -150,10 +153,12 @@ def test_a_branch_of_thirty_signs_on_the_back_of_the_agenda_with_a_member_who_jo
     (sheet,) = read_pages(secretary, committee)
     assert cast.secretary.person.name in sheet and "赵新来" not in sheet
     assert f"地点：{plan.place}" in back and "应到30人，实到" in back
-    for surnames, pages in (("王李张", 2), ("刘陈杨黄赵吴周", 3)):  # 45 members, and then 80.
-        more = [PersonEntry(first + last, cast.first, starts_on=FOUNDED) for first in surnames for last in "梅兰竹菊松"]
+    # The branch grows to 39 members, to 45 and to 81.
+    for surnames, pages, has_theme in (("王李张", 2, True), ("孙钱", 2, False), ("刘陈杨黄赵吴周徐马朱胡郭", 3, True)):
+        more = [PersonEntry(first + last, cast.first, starts_on=FOUNDED) for first in surnames for last in "梅兰竹"]
         register_people(entries=more, by=SEED)
-        assert len(read_pages(secretary, plan)) == pages
+        printed = read_pages(secretary, plan)
+        assert (len(printed), theme in printed[1]) == (pages, has_theme)
     assert secretary.get(f"/calendar/plans/{plan.pk}/papers.docx").content.startswith(b"PK")
     assert "赵新来" in secretary.get(f"/records/new/?organization=HJ1&plan={plan.pk}", follow=True).text
 
@@ -188,7 +193,7 @@ def test_the_birthday_of_an_absent_member_is_not_suggested_and_is_questioned(sig
     secretary = signed_in("secretary")
     sent = {"id": uuid7(), "organization": "HJ1", "institutions": ["L05", "L11"], "held_on": "2018-05-18"}
     sent |= {"absent": away.pk, f"why-{away.pk}": "leave", "topics": "学习党章"}
-    assert "未勾选过政治生日的党员" in secretary.post("/records/preview/", sent).text
+    assert secretary.post("/records/preview/", sent).text.count(UNNAMED) == 1
     sent |= {"listed": "L11", "named-L11": away.pk}
     question = "钱五月未到会，却列为过政治生日的党员"
     assert f'data-weight="warning">{question}' in secretary.post("/records/preview/", sent).text
@@ -197,6 +202,35 @@ def test_the_birthday_of_an_absent_member_is_not_suggested_and_is_questioned(sig
     record = Activity.objects.get()
     remarks = find_stored_remarks(record, RecordRequirements.of(find_pack(record.held_on), record.institutions))
     assert [remark.values["names"] for remark in remarks] == [["钱五月"]]
+
+
+def test_the_reviewer_is_told_of_a_birthday_that_names_nobody_unless_the_record_has_only_numbers(signed_in, cast):
+    officer = signed_in("street_officer")
+    for day, headcount, is_told in ((16, None, True), (17, Headcount(expected=9, attended=8), False)):
+        record = gathering(cast, "L05", "L11", held_on=date(2018, 5, day), headcount=headcount)
+        assert (UNNAMED in read(officer, f"/reviews/{record.submission_id}/")) == is_told
+
+
+def test_ticks_that_do_not_fit_a_new_day_are_dropped_and_never_saved(signed_in, cast):
+    store_theme(cast.district, "牢记使命", "学习党章")
+    store_theme(cast.district, "迎七一", "学习党章", "重温誓词", month="2018-M06")
+    secretary = signed_in("secretary")
+    (june,) = list_boxes(read(secretary, NEW + "&day=2018-06-16"), "suggested_for")
+    ticked = {"suggested_themes": ["迎七一"], "suggested_items": ["学习党章", "重温誓词"]}
+    sent = {**TYPED, **ticked, "id": uuid7(), "suggested_for": june}
+    for half_typed in ("", "2018-05-02"):
+        page = secretary.post(SUGGESTIONS, {**sent, "day": half_typed}).text
+        assert list_boxes(page, state="[^>]* checked") == ticked["suggested_items"]
+        assert list_boxes(page, "suggested_for") == [june]
+    for address in (SUGGESTIONS, NEW):
+        page = secretary.post(address, sent).text
+        assert list_boxes(page, "suggested_themes") == ["牢记使命"] and "已取消勾选：迎七一；重温誓词" in page
+        assert list_boxes(page, state="[^>]* checked") == ["学习党章"]
+    assert not GatheringPlan.objects.exists()
+
+    # What an office has replaced while the page was open is still the user's choice.
+    secretary.post(NEW, {**sent, "suggested_for": list_boxes(page, "suggested_for"), "suggested_themes": ["旧主题"]})
+    assert GatheringPlan.objects.get().theme == "旧主题"
 
 
 def test_the_notice_quotes_items_that_an_office_has_replaced_or_set_for_another_month(signed_in, cast):

@@ -13,7 +13,7 @@ export function showAnswers(form) {
     const code = row.dataset.answer;
     const part = document.getElementById(code).closest("[data-part]");
     const notes = [...part.querySelectorAll("[data-notes] > :not([hidden])")].map(copyNote);
-    const lines = (READERS[code] ?? readFields)(part, words, notes.length > 0).filter(Boolean);
+    const lines = (READERS[code] ?? readFields)(part, words).filter(Boolean);
     row.hidden = !(lines.length || notes.length || "always" in row.dataset);
     if (!lines.length && !notes.length) lines.push(words.nothing);
     row.querySelector("dd").replaceChildren(...lines.map(createLine), ...notes);
@@ -22,7 +22,8 @@ export function showAnswers(form) {
 }
 
 export function isFilled(part) {
-  return (READERS[part.id] ?? readFields)(part).some(Boolean);
+  const words = part.closest("form").querySelector("[data-answers]").dataset;
+  return (READERS[part.id] ?? readFields)(part, words).some(Boolean);
 }
 
 // A talk and the collection of dues have no attendance.
@@ -32,13 +33,13 @@ function labelRoll(row, { label, change }) {
 }
 
 const READERS = {
-  // The page heading already names the kinds, and so does the default title. Repeat only kinds with notes and a typed
-  // title.
-  kinds: (part, words, hasNotes) => (hasNotes ? [readTexts(part, ":checked + span > b").join(words.comma)] : []),
+  kinds: (part, words) => [readTexts(part, ":checked + span > b").join(words.comma)],
+  // The default title only repeats the kinds.
   title: (part) => [...part.querySelectorAll("input")].filter(({ value, dataset }) => value !== dataset.suggested).map(readValue),
-  times: (part) => {
+  times: (part, words) => {
     const [start, end] = [...part.querySelectorAll("input")].map(readValue);
-    return start || end ? [`${start || "?"}–${end || "?"}`] : [];
+    if (start && end) return [`${start}–${end}`];
+    return [start && words.from.replace("{time}", start), end && words.until.replace("{time}", end)];
   },
   minutes: (part) => readFields(part).map((text) => (text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT)}…` : text)),
   decisions: readRows,
@@ -86,8 +87,9 @@ function readTexts(element, selector) {
   return [...element.querySelectorAll(selector)].map(({ textContent }) => textContent);
 }
 
-function copyNote({ textContent, dataset }) {
-  const note = Object.assign(document.createElement("p"), { className: "tz-record-note", textContent });
+function copyNote({ childNodes, dataset }) {
+  const note = Object.assign(document.createElement("p"), { className: "tz-record-note" });
+  note.append(...[...childNodes].map((node) => node.cloneNode(true)));
   note.dataset.weight = dataset.weight;
   return note;
 }

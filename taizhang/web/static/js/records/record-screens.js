@@ -75,6 +75,9 @@ class Screens {
       this.open("more");
     });
     this.page.addEventListener("click", (event) => this.followLink(event));
+    form.addEventListener("click", ({ target }) => {
+      if (target.dataset.removeKind) this.removeKind(target.dataset.removeKind);
+    });
     form.addEventListener("keydown", (event) => {
       if (event.key !== "Enter" || event.isComposing || event.defaultPrevented) return;
       if (event.repeat && !event.target.matches("textarea")) return event.preventDefault();
@@ -133,6 +136,19 @@ class Screens {
     showAnswers(this.form);
     await this.preview.refresh();
     showAnswers(this.form);
+    this.acceptWarnings();
+  }
+
+  // A kind that was confirmed in the planned agenda is unticked there, so that its topic leaves the record too.
+  async removeKind(code) {
+    const shortenedRoll = this.seenRoll?.replace(`-${code}`, "");
+    const planned = this.form.querySelector(`[data-kind="${code}"]:checked`);
+    (planned ?? this.kinds.find(({ value }) => value === code))?.click();
+    this.preview.forgetNotes(this.form.querySelector("[data-part=roll]"));
+    await this.waitForPreview();
+    if (this.rollKey === shortenedRoll) this.seenRoll = shortenedRoll; // The roll has only lost a list of names.
+    showAnswers(this.form);
+    (this.screen === "answers" ? this.submit : this.next).focus({ preventScroll: true });
   }
 
   async advance() {
@@ -201,10 +217,11 @@ class Screens {
     return true;
   }
 
-  // A warning that was on the screen has been read, and stops the form no more.
+  // A warning that was on the screen has been read, and stops the form no more. The answers show every warning.
   acceptWarnings() {
+    const showsAll = !this.screen || this.screen === "answers";
     for (const note of this.form.querySelectorAll("[data-notes] > *")) {
-      if (!this.screen || this.isOnScreen(note)) this.seenWarnings.add(note.textContent);
+      if (showsAll || this.isOnScreen(note)) this.seenWarnings.add(note.textContent);
     }
   }
 
