@@ -15,11 +15,14 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.core.statements import prepare
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.catalogue.versions import find_live_versions
+from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.issuers import is_asked
 from taizhang.domain.registers.models import Register
 from taizhang.web.additions import Addition, Counted, Lookup, ToDo
-from taizhang.web.register_lookups import REVEAL, WRITE
+from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.register_lookups import REVEAL, VIEW, WRITE
 from taizhang.web.registers.turn_lines import ICON
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
@@ -32,17 +35,32 @@ def list_issued(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(prepare(_select_issued, request.on), Counted, partial(_describe, desk, request.on))
 
 
+def hand_over_issued(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Yield the running registers that a branch is asked to fill, for its handover list."""
+
+    def describe(versions: list[Counted]) -> Iterator[ToDo]:
+        for definition in _list_asked(place, request.today, versions):
+            if has_permission_over(request, REVEAL if definition.sensitive else VIEW, place):
+                yield ToDo(in_words(definition.title), "", "", ICON, due_on=definition.ends_on)
+
+    yield Lookup(prepare(_select_issued, request.today), Counted, describe)
+
+
 def _select_issued(on: date) -> QuerySet[Any, Any]:
     # Searching the text spares most districts the parsing of their definitions.
     return Register.objects.on(on).filter(text__contains="issued_by")
 
 
-def _describe(desk: Desk, on: date, versions: list[Counted]) -> Iterator[ToDo]:
+def _list_asked(place: Placement, on: date, versions: list[Counted]) -> Iterator[RegisterDefinition]:
     for version in versions:
         register = find_live_versions(on).get(version.id)
         definition = register.readable if register else None
-        if definition is None or not is_asked(desk.place, definition, on):
-            continue
+        if definition and is_asked(place, definition, on):
+            yield definition
+
+
+def _describe(desk: Desk, on: date, versions: list[Counted]) -> Iterator[ToDo]:
+    for definition in _list_asked(desk.place, on, versions):
         if desk.may(REVEAL) or not definition.sensitive:
             yield ToDo(
                 in_words(definition.title),

@@ -31,11 +31,11 @@ from taizhang.domain.registers.versions.submitted_drafts import (
 from taizhang.domain.reviews.models import Submission, last_return_reason
 from taizhang.domain.reviews.resubmissions import Difference, Resubmission, find_last_return
 from taizhang.kernel.workflow import State
-from taizhang.web.additions import Addition, Lookup, Section, ToDo, home_page
+from taizhang.web.additions import Addition, Lookup, Section, ToDo, handover_list, home_page
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
 from taizhang.web.decisions import AnswerButton, AnswerForm, Decision, TemplateFragment
 from taizhang.web.register_lookups import IMPORT, PUBLISH
-from taizhang.web.registers.issued import list_issued
+from taizhang.web.registers.issued import hand_over_issued, list_issued
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
@@ -72,6 +72,7 @@ def register_drafts() -> None:
     home_page.register("own register drafts", _list_own, order=90, reads=("reviews_submission",))
     home_page.register("returned register drafts", _list_returned, order=8)
     home_page.register("issued registers", list_issued, order=90, reads=(Register._meta.db_table,))
+    handover_list.register("issued registers", hand_over_issued, order=4)
 
 
 def _select_waiting(decider: Decider) -> QuerySet[Any, Any]:

@@ -26,7 +26,7 @@ LEFT_OUT = {
     "The work is the user's own": "review votes, appraisal votes, election votes, scrutinized votes, readings, "
     "messages, drafts, own register drafts, assigned, own surveys, held surveys, short answers, help",
     "The work is an office's": "year end, reviews, assessments, conclusions, visit findings, tours, reports, "
-    "outdated results, stored faults, lost changes, matches, committees",
+    "outdated results, stored faults, lost changes, matches, committees, returned register drafts",
     "The lines only inform": "shortcuts, register shortcuts, inspections, birthdays, courses",
 }
 
