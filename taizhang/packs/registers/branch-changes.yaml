@@ -25,9 +25,9 @@ fields:
       appointment: {zh: 调整书记, en: Change the secretary}
   new_name: {type: text, label: {zh: 新党支部全称, en: Full name of the new branch}}
   formal_count: {type: whole, least: 3, most: 999, summed: false, label: {zh: 拟编入正式党员数, en: Full members that it will have}, hint: {zh: 有正式党员3人以上方可成立，党员一般不超过50人。, en: "A branch needs three full members, and usually has at most 50 members."}}
-  moving: {type: people, label: {zh: 划入新党支部的党员, en: Members who move to the new branch}}
+  moving: {type: people, label: {zh: 划入新党支部的党员, en: Members who move to the new branch}, hint: {zh: 在原支部担任的职务随之免除。, en: They lose their posts in this branch.}}
   into: {type: organization, label: {zh: 并入的党组织, en: Organisation to merge into}, among: {kinds: [general, branch, joint_branch, temporary_branch]}}
-  secretary: {type: person, label: {zh: 书记人选, en: Proposed secretary}, among: {standing: formal}}
+  secretary: {type: person, label: {zh: 书记人选, en: Proposed secretary}, among: {standing: formal}, hint: {zh: 原书记随之免职；未兼任其他职务的，不再是班子成员。, en: "The present secretary is relieved, and leaves the committee unless they hold another post."}}
   reason: {type: long_text, required: true, label: {zh: 请示理由, en: Reasons for the request}, hint: {zh: 原文写入请示。调整书记的，写明选举情况。, en: "The request prints this text. For a secretary, say how the election went."}}
   reply_number: {type: text, filled_by: [street, unit, district], label: {zh: 批复文号, en: Number of the reply}}
   objection: {type: long_text, required_from: refused, filled_by: [street, unit, district], label: {zh: 不同意的理由, en: Reasons for the refusal}}
@@ -44,11 +44,11 @@ steps:
   refused:
     label: {zh: 批复不同意, en: Refused}
     done: {zh: 已批复不同意，未作变更, en: "Refused, and nothing was changed"}
-    fields: [objection]
+    fields: [reply_number, objection]
     filled_by: [street, unit, district]
     between: [requested, approved]
     closes: true
-  withdrawn: {label: {zh: 撤回请示, en: Request withdrawn}, between: [requested, changed], closes: true}
+  withdrawn: {label: {zh: 撤回请示, en: Request withdrawn}, between: [requested, changed], after_return: true, closes: true}
 checks:
   named: {label: {zh: 成立或分设党支部须填写新党支部全称, en: A new branch needs its name}, refuse_if: "change in (founding, split) and empty(new_name)"}
   counted: {label: {zh: 成立党支部须填写正式党员数, en: A founding needs the number of full members}, refuse_if: change == founding and empty(formal_count)}
@@ -71,10 +71,10 @@ papers:
     paragraphs:
       - "{{reason}}"
       - {text: "根据《中国共产党支部工作条例（试行）》第六条，拟成立{{new_name}}，编入正式党员{{formal_count}}名。", if: change == founding}
-      - {text: "根据《中国共产党支部工作条例（试行）》第七条，拟从{{branch}}分设{{new_name}}，将{{moving}}同志划入该支部。", if: change == split}
-      - {text: "根据《中国共产党支部工作条例（试行）》第七条，拟将{{branch}}并入{{into}}，党员组织关系一并转入。", if: change == merger}
-      - {text: "根据《中国共产党支部工作条例（试行）》第七条，拟撤销{{branch}}。", if: change == closure}
-      - {text: "根据《中国共产党支部工作条例（试行）》第二十一条，拟由{{secretary}}同志任{{branch}}书记。", if: change == appointment}
+      - {text: "根据《中国共产党支部工作条例（试行）》第七条，拟从{{branch}}分设{{new_name}}，将{{moving}}同志划入该支部。{{request.posts}}", if: change == split}
+      - {text: "根据《中国共产党支部工作条例（试行）》第七条，拟将{{branch}}并入{{into}}，党员组织关系一并转入，原支部班子成员的职务自然免除。", if: change == merger}
+      - {text: "根据《中国共产党支部工作条例（试行）》第七条，拟撤销{{branch}}，党员组织关系先行转出，班子成员的职务自然免除。", if: change == closure}
+      - {text: "根据《中国共产党支部工作条例（试行）》第二十一条，拟由{{secretary}}同志任{{branch}}书记。{{request.posts}}", if: change == appointment}
       - 妥否，请批示。
     signature: "{{branch}}"
   reply:
@@ -86,10 +86,10 @@ papers:
     paragraphs:
       - "{{requested.day}}报来的《关于{{request.matter}}的请示》收悉。经研究，批复如下："
       - {text: "同意成立{{new_name}}。请按规定召开党员大会，选举产生支部委员会或者书记、副书记，并及时报告选举结果。", if: change == founding}
-      - {text: "同意从{{branch}}分设{{new_name}}，将{{moving}}同志划入该支部。请按规定做好新支部的选举工作，并及时报告选举结果。", if: change == split}
+      - {text: "同意从{{branch}}分设{{new_name}}，将{{moving}}同志划入该支部。{{request.posts}}请按规定做好新支部的选举工作，并及时报告选举结果。", if: change == split}
       - {text: "同意将{{branch}}并入{{into}}，党员组织关系一并转入，原支部班子成员的职务自然免除。请做好党费、档案和印章的移交工作。", if: change == merger}
       - {text: "同意撤销{{branch}}，班子成员的职务自然免除。请先转出党员组织关系，并做好党费、档案和印章的移交工作。", if: change == closure}
-      - {text: "同意{{secretary}}同志任{{branch}}书记。请做好工作交接。", if: change == appointment}
+      - {text: "同意{{secretary}}同志任{{branch}}书记。{{request.posts}}请做好工作交接。", if: change == appointment}
       - 此复。
     signature: "{{request.committee}}"
   refusal:
@@ -114,9 +114,9 @@ papers:
       - {text: "{{branch}}于{{requested.day}}提出请示。经研究，我委于{{approved.day}}批复同意。", if: empty(reply_number)}
       - {text: "{{branch}}于{{requested.day}}提出请示。经研究，我委于{{approved.day}}批复同意（{{reply_number}}）。", if: not empty(reply_number)}
       - {text: "{{new_name}}已于{{changed.day}}成立，选举结果另行报备。", if: change == founding}
-      - {text: "{{new_name}}已于{{changed.day}}从{{branch}}分设，{{moving}}同志划入该支部，选举结果另行报备。", if: change == split}
+      - {text: "{{new_name}}已于{{changed.day}}从{{branch}}分设，{{moving}}同志划入该支部。{{request.posts}}选举结果另行报备。", if: change == split}
       - {text: "{{branch}}已于{{changed.day}}并入{{into}}，党员组织关系一并转入。", if: change == merger}
       - {text: "{{branch}}已于{{changed.day}}撤销。", if: change == closure}
-      - {text: "{{secretary}}同志自{{changed.day}}起任{{branch}}书记。", if: change == appointment}
+      - {text: "{{secretary}}同志自{{changed.day}}起任{{branch}}书记。{{request.posts}}", if: change == appointment}
       - 特此报告，请予备案。
     signature: "{{request.committee}}"

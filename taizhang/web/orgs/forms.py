@@ -25,6 +25,7 @@ from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.domain.orgs.models.placement import MOST_TERM_YEARS, UnitSituation
 from taizhang.domain.orgs.people.namesakes import distinct_names
+from taizhang.domain.orgs.tree.free_codes import suggest_code
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.text.names import DOT
 from taizhang.web.orgs.lookups import find_organization_in_reach, find_person_in_reach, suggest_people_in_reach
@@ -317,6 +318,7 @@ class FoundingForm(forms.Form):
 
     def __init__(self, data: Any, *, under: Placement | None, **more: Any) -> None:
         super().__init__(data, **more)
+        self.initial["code"] = suggest_code(under.organization if under else None)
         above = Kind(under.kind) if under else None
         kinds = [kind for kind, form in KIND_RULES.items() if (above in form.under if above else not form.under)]
         self.fields["kind"].choices = [(kind.value, kind.label) for kind in kinds]  # type: ignore[attr-defined]
@@ -335,6 +337,7 @@ class SplitForm(DatedForm):
 
     def __init__(self, data: Any, request: PageRequest, place: Placement, *, members: Choices, **more: Any) -> None:
         super().__init__(data, request, place, **more)
+        self.initial["code"] = suggest_code(place.parent)
         self.fields["people"].choices = members  # type: ignore[attr-defined]
 
 

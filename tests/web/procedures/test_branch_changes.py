@@ -124,7 +124,13 @@ def test_a_change_is_requested_approved_made_and_undone_without_typing_anything_
         assert f"关于{title}" in paper
         assert name(town.street) in paper
         assert "__" not in paper
-    assert "示党〔2018〕7号" in papers[2]
+    assert ["示党〔2018〕7号" in paper for paper in papers] == [False, True, True]
+    if change == "appointment":
+        relief = f"免去{town.secretary.person.name}同志{name(branch)}书记职务，该同志不再担任班子成员。"
+        assert all(relief in paper for paper in papers)
+    page = read(officer.open(address))
+    assert ("现有党员0名" in page) == (change == "founding")
+    assert ("培训名额也不会收回" in page) == (change in ("merger", "closure"))
 
     officer.open(address).send(at("undoing", entry.steps_taken.get(step="changed").pk), {"because": "日期有误"})
     entry.refresh_from_db()
@@ -142,15 +148,62 @@ def test_a_request_is_returned_corrected_and_refused_and_nothing_changes(town):
     officer.open(address).send(at("return", entry.steps_taken.get().pk), {"because": "应并入联合支部"})
     secretary.open(at("changing", entry.pk)).send(at("changing", entry.pk), {"into": town.joint.code})
     secretary.open_task(address, "请示").send(at("steps", entry.pk), {}, "requested")
-    officer.open(address).send(at("steps", entry.pk), {"objection": "两支部相距较远。"}, "refused")
+    assert not officer.open(address).page.xpath("//*[contains(@class, 'tz-entry-more')]//*[@id='step-refused']")
+    reply = {"objection": "两支部相距较远。", "reply_number": "示党〔2018〕8号"}
+    officer.send(at("steps", entry.pk), reply, "refused")
 
     paper = print_paper(secretary, entry, "refusal")
     assert f"并入{name(town.joint)}的批复" in paper
-    assert "两支部相距较远。" in paper
+    assert all(text in paper for text in reply.values())
     assert "已批复不同意" in read(secretary.open(address))
     with refused("registers.step"):
         make_branch_change(entry=entry, on=DAY, because=REASON, by=SEED)
     assert read_tree() == before
+
+
+def test_the_papers_of_a_corrected_request_agree_and_are_marked_once_it_is_withdrawn(town):
+    keys = [str(orgs.person(town.first, name=member).pk) for member in MEMBERS]
+    entry = request(town.first, "split", new_name="第四支部", moving=keys[:3])
+    moving = [*keys[:3], str(town.secretary.person_id)]
+    change_entry(entry=entry, values={"new_name": "第五支部", "moving": moving}, by=SEED)
+    officer = User(town.street_officer).open(at("entry", entry.pk))
+    officer.send(at("steps", entry.pk), {"reply_number": "示党〔2018〕7号"}, "approved")
+
+    asked, reply = (print_paper(officer, entry, code) for code in ("request", "reply"))
+    assert "关于分设第五支部的请示" in asked and "更正" in asked
+    assert "《关于分设第五支部的请示》" in reply and "更正" not in reply
+    form = read(officer.open(reverse("procedures:change", args=[entry.pk])))
+    relief = f"免去{town.secretary.person.name}同志{name(town.first)}书记职务。"
+    assert all(relief in text for text in (asked, reply, form))
+    assert officer.page.xpath("//input[@name='code']/@value")[0].startswith(f"{town.community.code}-")
+
+    take_step(entry=entry, step="withdrawn", on=DAY, by=SEED)
+    for code in ("request", "reply"):
+        paper = print_paper(officer, entry, code)
+        assert "（已撤回）" in paper and "本件不再执行" in paper
+    stale = officer.client.get(reverse("procedures:change", args=[entry.pk]), follow=True)
+    assert "最后一步是“撤回请示”" in stale.text
+
+
+def test_a_returned_request_can_be_withdrawn(town):
+    entry = request(town.first, "merger", into=town.second.code)
+    address = at("entry", entry.pk)
+    User(town.street_officer).open(address).send(at("return", entry.steps_taken.get().pk), {"because": "理由不足"})
+    secretary = User(town.secretary).open(address)
+    secretary.send(at("steps", entry.pk), {}, "withdrawn")
+    entry.refresh_from_db()
+    assert (entry.step, secretary.list_tasks(address)) == ("withdrawn", [])
+
+
+def test_a_request_says_from_the_start_why_a_branch_cannot_be_closed_yet(town):
+    officer = User(town.street_officer).open(at("entry", request(town.first, "closure").pk))
+    [members] = officer.page.xpath("//main//a[normalize-space()='选择党员办理转移']/@href")
+    assert town.secretary.person.name in read(officer.open(members))
+
+    entry = request(orgs.branch(town.community, founded_on=DAY), "closure", "approved")
+    assert "明天起可以办理" in read(officer.open(at("entry", entry.pk)))
+    with refused("orgs.ends-same-day"):
+        make_branch_change(entry=entry, on=DAY + timedelta(days=1), because=REASON, by=SEED)
 
 
 def test_only_an_approved_change_that_was_made_completes_its_entry(town):
@@ -200,7 +253,11 @@ def test_a_split_needs_its_members_and_is_fixed_once_it_is_made_and_built_on(tow
     transfer_member(person=members[3], to=town.second, on=DAY, because="迁居", by=SEED)
     assert "石望舒。请" in read(User(town.street_officer).open(at("entry", entry.pk)))
 
+    with refused("registers.closed"):
+        change_entry(entry=entry, values={"moving": keys[:3]}, by=SEED)
+    undo_step(step=entry.steps_taken.get(step="approved"), because="人员有变", by=SEED)
     change_entry(entry=entry, values={"moving": keys[:3]}, by=SEED)
+    take_step(entry=entry, step="approved", on=DAY, by=SEED)
     taken = make_branch_change(entry=entry, on=DAY, because=REASON, new=NewBranch("N-1"), by=SEED)
     with refused("registers.closed"):
         change_entry(entry=entry, values={"new_name": "另一支部"}, by=SEED)

@@ -215,7 +215,8 @@ def close_organization(*, organization: Organization, on: date, because: str, by
     lock_tree()
     place = get_changeable_placement(organization, on)
     require_parent_manager(place, by)
-    _refuse_dependants(place, on)
+    if refusal := find_closure_obstacle(place, on):
+        raise refusal
     refuse_locked_change(on, place)
     organization_closing.send(sender=Placement, place=place, by=by)
     return _end_organization(place, on, Note("orgs.close", organization, by, details={"on": on, "because": because}))
@@ -347,8 +348,8 @@ def _lock_members(place: Placement, on: date) -> list[Membership]:
     return members
 
 
-def _refuse_dependants(place: Placement, on: date) -> None:
-    """Refuse to close an organisation that has members or other organisations under it."""
+def find_closure_obstacle(place: Placement, on: date) -> Refused | None:
+    """Return the refusal to close an organisation that has members or other organisations under it, or None."""
     members = Membership.objects.between(on, date.max).filter(organization=place.organization_id).count()
     below = Placement.objects.between(on, date.max).filter(parent=place.organization_id)
     organizations = below.values("organization").distinct().count()
@@ -358,7 +359,7 @@ def _refuse_dependants(place: Placement, on: date) -> None:
             rule = N_("{name} still has members ({members}).")
         elif not members:
             rule = N_("{name} still has organisations below it ({organizations}).")
-        raise Refused(
+        return Refused(
             rule,
             N_(
                 "Transfer the members and move or close the organisations below it first, or merge it into "
@@ -369,6 +370,7 @@ def _refuse_dependants(place: Placement, on: date) -> None:
             members=members,
             organizations=organizations,
         )
+    return None
 
 
 @action

@@ -33,6 +33,7 @@ from taizhang.domain.orgs.models import Group, Membership, Office, Organization,
 from taizhang.domain.orgs.signals import tenures_ended, tree_changed
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
 from taizhang.domain.orgs.tree.reorganizations import refuse_locked_change
+from taizhang.domain.procedures.branch_changes.posts import list_ended_posts
 from taizhang.domain.procedures.branch_changes.requests import OBSTACLE, BranchChange, ChangeRequest, require_request
 from taizhang.domain.registers.actions.effects.progress import load_state
 from taizhang.domain.registers.actions.entries.entries import lock_entry
@@ -67,20 +68,24 @@ def make_branch_change(*, entry: Entry, on: date, because: str, new: NewBranch |
     """Make the change that was approved in `entry` from the day `on`, and complete the entry."""
     lock_tree()
     state = load_state(lock_entry(entry), by)
-    require_day(state, require_possible(state, CHANGED), on)
+    step = require_possible(state, CHANGED)
     request = require_request(state)
     if request.is_made:
         rule = N_("This change has been made directly meanwhile.")
         raise Refused(rule, N_("Open the entry again."), code=OBSTACLE)
     _require_manager(request.place, request.into, by)
+    if request.delay:
+        raise request.delay
+    require_day(state, step, on)
 
+    posts = [list(post) for post in list_ended_posts(request, on)]
     new_id = uuid7()
     log = _watch_rows(request, new_id)
     _apply(request, on, because, _describe_branch(request, new or NewBranch(), new_id, on, because), by)
     rows = log.list_changes()
     taken = take_step(entry=entry, step=CHANGED, on=on, by=by)
     into_id = request.into.organization_id if request.change is BranchChange.MERGER and request.into else None
-    details = {"on": on, "branch_id": request.place.organization_id, "into_id": into_id}
+    details = {"on": on, "branch_id": request.place.organization_id, "into_id": into_id, "posts": posts}
     note(Note(MADE, taken.entry, by, details={**details, "rows": rows, "sha256": _hash_added_rows(rows)}))
     return taken
 

@@ -4,13 +4,22 @@ from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from uuid import UUID
 
+from django.utils.translation import gettext
+
 from taizhang.core.actor import Actor
 from taizhang.domain.procedures.branch_changes.actions import find_made_change, undo_branch_change
-from taizhang.domain.procedures.branch_changes.requests import OBSTACLE, REMEDY, read_request, require_request
+from taizhang.domain.procedures.branch_changes.requests import (
+    OBSTACLE,
+    REMEDY,
+    BranchChange,
+    read_request,
+    require_request,
+)
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.branch_changes import (
     APPROVED,
     CHANGED,
+    REFUSED,
     REQUESTED,
     is_about_branch_changes,
 )
@@ -21,8 +30,8 @@ from taizhang.domain.registers.models import Entry, StepTaken, Turn
 from taizhang.domain.registers.procedure import Procedure
 from taizhang.kernel.errors import N_, Refused
 
-# The fields that say what changes, and the step whose day is that of the change.
-SUBSTANCE = frozenset({"branch", "change", "new_name", "moving", "into", "secretary", CHANGED})
+# The fields that the request states, and on which the reply therefore rests.
+SUBSTANCE = frozenset({"branch", "change", "new_name", "formal_count", "moving", "into", "secretary", "reason"})
 
 
 class BranchChangeProcedure(Procedure):
@@ -54,6 +63,18 @@ class BranchChangeProcedure(Procedure):
                 code=OBSTACLE,
             )
 
+    def describe_undoing(self, state: EntryState, step: StepDefinition) -> str:
+        """Say what undoing the change does not bring back."""
+        change = state.entry.values.get("change")
+        if step.code != CHANGED or change == BranchChange.FOUNDING:
+            return ""
+        if change in (BranchChange.MERGER, BranchChange.CLOSURE):
+            return gettext(
+                "Undoing does not restore API keys that were revoked with this change, or course places that have "
+                "gone to waiting members."
+            )
+        return gettext("Undoing does not restore API keys that were revoked with this change.")
+
     def address_turns(self, turns: list[Turn], states: Sequence[EntryState], on: date) -> list[Turn]:
         """List an approved change as present work although it has no deadline, because the branch waits for it."""
         entry_ids = {state.entry.pk for state in states}
@@ -64,15 +85,25 @@ class BranchChangeProcedure(Procedure):
 
 
 class BranchChangeEntryRules(EntryRules):
-    """The entry rules that keep an entry as it was when its change was made."""
+    """The entry rules that keep an entry as it was when it was answered, and when its change was made."""
 
     def find_faults(self, states: Iterable[EntryState], touched: Collection[str] | None) -> dict[UUID, Refused]:
-        """Refuse to correct the content or the day of a change that the entry has made."""
-        if SUBSTANCE.isdisjoint(touched or ()):
+        """Refuse to correct a request that has been answered, or the day of a change that the entry has made."""
+        is_reworded = not SUBSTANCE.isdisjoint(touched or ())
+        if not is_reworded and CHANGED not in (touched or ()):
             return {}
-        rule = N_("The change has been made with these details.")
-        refusal = Refused(rule, N_("Undo that step first, and take it again afterwards."), code="registers.closed")
-        return {state.entry.pk: refusal for state in states if CHANGED in state.taken and find_made_change(state.entry)}
+        faults = {}
+        for state in states:
+            if CHANGED in state.taken and find_made_change(state.entry):
+                rule = N_("The change has been made with these details.")
+                remedy = N_("Undo that step first, and take it again afterwards.")
+            elif is_reworded and (APPROVED in state.taken or REFUSED in state.taken):
+                rule = N_("The request has been answered with these details.")
+                remedy = N_("The committee must undo its reply first, and reply again after the correction.")
+            else:
+                continue
+            faults[state.entry.pk] = Refused(rule, remedy, code="registers.closed")
+        return faults
 
     def remove(self, entries: Sequence[Entry]) -> None:
         """Refuse to remove an entry while the change that it made stands."""

@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import Any
 from uuid import UUID
 
+from taizhang.domain.orgs.actions.placements import find_closure_obstacle
 from taizhang.domain.orgs.kind_rules import BRANCHES, KIND_RULES
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Membership, Person, Placement, Post
@@ -92,9 +93,9 @@ class ChangeRequest:
         branch_id = self.place.organization_id
         match self.change:
             case BranchChange.FOUNDING:
-                return self._new_place is not None
+                return self.new_place is not None
             case BranchChange.SPLIT:
-                return self._new_place is not None and not self._list_outsiders(self._new_place)
+                return self.new_place is not None and not self._list_outsiders(self.new_place)
             case BranchChange.MERGER:
                 return self._has_ended(self.place) and find_mergers([branch_id]).get(branch_id) == self.values["into"]
             case BranchChange.CLOSURE:
@@ -123,8 +124,25 @@ class ChangeRequest:
                 return self._find_appointment_obstacle()
         return None
 
+    @cached_property
+    def delay(self) -> Refused | None:
+        """The reason why a branch cannot end yet, although that may be requested and approved, or None."""
+        if self.change not in (BranchChange.MERGER, BranchChange.CLOSURE):
+            return None
+        if self.change is BranchChange.CLOSURE and (refusal := find_closure_obstacle(self.place, self.on)):
+            return refusal
+        if Placement.objects.filter(organization=self.place.organization_id, starts_on__lt=self.on).exists():
+            return None
+        return Refused(
+            N_("{name} was founded on {founded} and cannot be closed on that day."),
+            N_("Make the change tomorrow or later. If it was founded by mistake on a request, undo that step instead."),
+            code="orgs.ends-same-day",
+            name=self.place.name,
+            founded=self.place.starts_on,
+        )
+
     def _find_split_obstacle(self) -> Refused | None:
-        if self._new_place:
+        if self.new_place:
             rule = N_("{name} exists already, but not with these members.")
             return Refused(rule, REMEDY, code=OBSTACLE, name=self.new_name)
         if outsiders := self._list_outsiders(self.place):
@@ -153,7 +171,8 @@ class ChangeRequest:
         return Refused(rule, REMEDY, code=OBSTACLE, name=self.place.name, people=names)
 
     @cached_property
-    def _new_place(self) -> Placement | None:
+    def new_place(self) -> Placement | None:
+        """The placement of the branch that is founded or split off, once it exists."""
         place: Placement | None = (
             Placement.objects.on(self.on).filter(parent=self.parent_id, name=self.new_name).first()
         )

@@ -197,7 +197,8 @@ def _applies(state: Progress, step: StepDefinition) -> bool:
 
 def _is_between(state: Progress, step: StepDefinition) -> bool:
     after, *until = step.between
-    return after in state.taken and not any(code in state.taken for code in until)
+    has_begun = after in state.taken or (step.after_return and find_returned(state, after) is not None)
+    return has_begun and not any(code in state.taken for code in until)
 
 
 def find_due_day(state: Progress, step: StepDefinition) -> date | None:

@@ -5,6 +5,8 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 REQUESTED = "requested"
 APPROVED = "approved"
 CHANGED = "changed"
+REFUSED = "refused"
+WITHDRAWN = "withdrawn"
 CHANGES = frozenset({"founding", "split", "merger", "closure", "appointment"})
 
 

@@ -173,6 +173,7 @@ class StepDefinition:
     follows: tuple[tuple[str, Article | None], ...] = ()  # Each step comes with the article that puts it first.
     or_within: Interval | None = None  # This is a second deadline beside `within`, and the later one counts.
     instead_of: str = ""  # The entry takes either the step with this code or this one.
+    after_return: bool = False  # The step is also possible while the first step of `between` is sent back.
     only_below: tuple[str, ...] = ()  # The step is taken only if the keeper's parent is of one of these kinds.
     place_only: bool = False  # Whether the step's form asks where the papers are kept, instead of for a note and files.
     group: str = ""  # The field that names the Party group into which the step puts the member.

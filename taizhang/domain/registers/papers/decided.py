@@ -26,6 +26,7 @@ from taizhang.domain.registers.definitions.papers import EntryTable, PartKind
 from taizhang.domain.registers.definitions.placeholders import FIELD, PERSON, STEP
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.papers.catalogue import BuiltForm, WordForm
+from taizhang.domain.registers.papers.rules import find_paper_rules
 from taizhang.kernel.word.placeholders import PLACEHOLDER
 
 
@@ -50,6 +51,11 @@ def recall_decided(form: WordForm | BuiltForm, states: Sequence[EntryState]) -> 
     for key, decisions in load_decisions(states).items():
         definition = decisions.state.definition
         step, printed = _find_subject(form, definition)
+        if find_paper_rules(decisions.state).prints_present_values:
+            recalled.append(decisions.state)
+            own = [] if isinstance(form, WordForm) else decisions.list_corrections(step)
+            corrected.append((decisions.state, own, _list_stated(form, definition)))
+            continue
         if moment := decisions.find_reassignment(step, _list_addressed(form, definition)):
             reissued_on[key] = localdate(moment.at)
         recalled.append((decisions.move(step, moment) if moment else decisions).recall(step))
@@ -60,7 +66,11 @@ def recall_decided(form: WordForm | BuiltForm, states: Sequence[EntryState]) -> 
         changes = [change for change in decisions.changes if change in shown]
         corrected.append((recalled[-1], changes, _list_stated(form, definition)))
     with override(settings.LANGUAGE_CODE):
-        return Recalled(recalled, describe_corrections(corrected, states[0].on) if states else {}, reissued_on)
+        notes = dict(describe_corrections(corrected, states[0].on)) if states else {}
+        for state in states:
+            if withdrawal := find_paper_rules(state).describe_withdrawal(state):
+                notes[state.entry.pk] = [withdrawal, *notes.get(state.entry.pk, ())]
+    return Recalled(recalled, notes, reissued_on)
 
 
 def _list_addressed(form: WordForm | BuiltForm, definition: RegisterDefinition) -> set[str]:

@@ -119,9 +119,15 @@ class Paper:
         printer = EntryPrinter(self.state, self.reader, whole)
         title = _fill(paper.heading, named)
         blocks = [block for part in self._list_parts() for block in _build_part(part, named, printer)]
-        signatures = find_signatures(blocks)
-        blocks[signatures:signatures] = _build_corrections(corrections)
         warnings = list(_list_warnings(self.state, self.reader, paper))
+        rules = find_paper_rules(self.state)
+        if rules.prints_present_values:
+            warnings += [NOT_XML.sub("", sentence) for sentence in corrections]
+        else:
+            signatures = find_signatures(blocks)
+            blocks[signatures:signatures] = _build_corrections(corrections)
+        if rules.describe_withdrawal(self.state):
+            title = gettext("{title} (withdrawn)").format(title=title)
         if is_draft(paper, self.state):
             title = gettext("{title} (draft)").format(title=title)
             step = self.state.definition.steps[paper.step].label.zh
@@ -131,6 +137,7 @@ class Paper:
             mark="",
             title=title,
             blocks=tuple(blocks),
+            number=NOT_XML.sub("", rules.find_number(self.state, paper)),
             addressees=_fill(paper.addressee, named),
             signed_by=_fill(paper.signature, named),
             signed_on=self._find_day(),

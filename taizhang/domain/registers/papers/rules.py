@@ -40,9 +40,21 @@ class PaperRules:
     A method that takes `states` is called once for all entries of a download, so that they can share queries.
     """
 
+    # If true, the procedure refuses to correct what was decided, so documents print the present values. A paper then
+    # notes only the corrections of its own step, below its signature.
+    prints_present_values = False
+
     def choose_papers(self, state: EntryState, reached: list[PaperDefinition]) -> list[PaperDefinition]:
         """Return the documents to offer for an entry, chosen from `reached`, those that its steps make available."""
         return reached
+
+    def find_number(self, state: EntryState, paper: PaperDefinition) -> str:
+        """Return the document number that stands above the title of `paper`, or ""."""
+        return ""
+
+    def describe_withdrawal(self, state: EntryState) -> str:
+        """Return the sentence that marks all documents of an entry as withdrawn, or "" if they stand."""
+        return ""
 
     def offers_supplied_form(self, state: EntryState) -> bool:
         """Check whether an entry gets the Word form that comes with its register, or an office's version of it."""

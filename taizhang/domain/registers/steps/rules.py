@@ -45,7 +45,7 @@ from taizhang.domain.registers.steps.closures import Closure, find_basis, find_c
 from taizhang.domain.registers.steps.handovers import Sides, refuse_moved_deadline
 from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.owners import Owners
-from taizhang.domain.registers.steps.progress import find_undoable
+from taizhang.domain.registers.steps.progress import find_last_step, find_undoable
 from taizhang.domain.registers.steps.storage_places import needs_papers
 from taizhang.domain.registers.values.validation import missing_from, refuse_missing_value
 from taizhang.kernel.errors import N_, Refused
@@ -81,6 +81,10 @@ def _refuse_step(state: EntryState, step: StepDefinition | None) -> Refused:
     """
     values: dict[str, Any] = {"known": [possible.label for possible in state.next_steps]}
     remedy = N_("Possible now: {known}.") if state.next_steps else N_("Nothing is left to do here.")
+    last = find_last_step(state.definition, state.taken.values())
+    if state.closed and last:
+        remedy = N_("This matter has ended with “{last}”.")
+        values["last"] = state.definition.steps[last.step].label
     if step and (lacking := list_steps_between(state, step)):
         before = find_step_before(state, step)
         values["first"] = max(before.on if before else date.min, find_end_of_wait(state, step))

@@ -38,7 +38,7 @@ LETTER_PARTS = {
     "until": "介绍信.有效期至",
     "dues": "介绍信.党费交至",
 }
-REQUEST_PARTS = {"matter": "请示.事由", "committee": "请示.批复党委"}
+REQUEST_PARTS = {"matter": "请示.事由", "committee": "请示.批复党委", "posts": "请示.免职事项"}
 OFFICES_ABOVE = frozenset({"above", "top"})
 PROCEDURE_PARTS = frozenset({"by", "keeper", *REVIEW_PARTS, *DEADLINE_PARTS, *MEETING_PARTS, *VOTE_PARTS})
 # Stored forms name a date without the suffix "_on", such as "joined".

@@ -57,9 +57,14 @@ TITLE_WORDS = re.compile(
     r"|党(?:委会?|支部|组织?|员|建|课|费|内|务)|基层|工作|考核|情况|通报|通知|报告|要点|方案|办法|规定|意见|检查|督查|整改|落实"
     r"|会议|纪要|制度|组织生活|主题|活动日?|学习|教育|全面|提升|开展|关于|进一步|加强|推进|社区|街道|机关|农村|标准化?|规范化?|信息|系统"
     r"|党群|服务|中心|阵地|定级|奖补|（草稿）"
+    r"|(?:(?<=关于)|(?<=同意))\w{2,4}同志|第[一二三四五六七八九十]+党?支部|支部|总支|委员会?|中共|书记|同志|同意|成立|分设|并入"
+    r"|撤销|请示|批复|备案|补选|选举|结果|（已撤回）"
 )
 # The issuer's name at the beginning of a title.
 ISSUER = re.compile(r"[^《“]{4,}?(?:委员会|党组|党委|工委|支部|办公室)(?=关于)")
+# A title breaks up to this many characters from the even place, if it can thus break beside a common term.
+MOST_SHIFT = 3
+NAME_ENDINGS = ("社区", "街道")  # These terms belong to the name before them.
 ZERO_WIDTH_SPACE = "\u200b"  # An invisible place where a line may break.
 # A word without places to break. Lines may already break between Chinese, Japanese and Korean characters and between
 # emoji.
@@ -92,18 +97,26 @@ def _break_evenly(title: str, room: int) -> list[str]:
     lines = []
     rest = title
     for lines_left in range(needed, 1, -1):
-        place = _find_break(rest, title_width(rest) / lines_left)
+        place = _find_break(rest, title_width(rest) / lines_left, room * (lines_left - 1))
         lines.append(rest[:place])
         rest = rest[place:]
     return [*lines, rest]
 
 
-def _find_break(text: str, width: float) -> int:
-    """Find the index at which to break a title: nearest to `width`, but not inside a word or past the line's end."""
-    inside_words = {place for word in TITLE_WORDS.finditer(text) for place in range(word.start() + 1, word.end())}
+def _find_break(text: str, width: float, room_left: int) -> int:
+    """Find the index at which to break a title: nearest to `width`, but not inside a word or past the line's end.
+
+    A place beside a common term is preferred, because any other may be inside a name. The rest must then fit into the
+    following lines, which hold `room_left` characters.
+    """
+    words = list(TITLE_WORDS.finditer(text))
+    inside_words = {place for word in words for place in range(word.start() + 1, word.end())}
+    edges = {place for word in words for place in word.span() if not text.startswith(NAME_ENDINGS, place)}
     places = [place for place in range(1, len(text)) if title_width(text[:place]) <= TITLE_WIDTH]
     free = [place for place in places if place not in inside_words and text[place] not in "的、，）》”"]
-    return min(free or places, key=lambda place: abs(title_width(text[:place]) - width))
+    near = [place for place in free if place in edges and abs(title_width(text[:place]) - width) <= MOST_SHIFT]
+    preferred = [place for place in near if title_width(text[place:]) <= room_left]
+    return min(preferred or free or places, key=lambda place: abs(title_width(text[:place]) - width))
 
 
 def title_width(text: str) -> float:

@@ -175,11 +175,14 @@ def _small_line(word: Word, text: str) -> Line:
 def _head(word: Word, document: Document) -> None:
     """Add the letterhead that belongs to the document's layout (`form`).
 
-    Plain documents get none, and neither do official documents without a red heading (`mark`).
+    Plain documents get none, and neither do official documents without a red heading (`mark`), which get only
+    their number.
     """
     match document.form:
         case Form.OFFICIAL if document.mark:
             _official(word, document)
+        case Form.OFFICIAL if document.number:
+            _line(word, document.number, align=ALIGN.CENTER)
         case Form.LETTER:
             _letter(word, document)
         case Form.MINUTES:

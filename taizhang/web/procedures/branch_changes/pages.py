@@ -1,6 +1,8 @@
 """The register pages of requests for changes of branches."""
 
 from collections.abc import Sequence
+from typing import NamedTuple
+from urllib.parse import urlencode
 
 from django.http import HttpResponse
 from django.urls import reverse
@@ -9,9 +11,16 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.models import Placement
-from taizhang.domain.procedures.branch_changes.requests import REQUESTERS, BranchChange, ChangeRequest, read_request
-from taizhang.domain.registers.definitions.branch_changes import CHANGED
+from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.procedures.branch_changes.posts import describe_ended_posts, list_ended_posts
+from taizhang.domain.procedures.branch_changes.requests import (
+    LEAST_FORMAL,
+    REQUESTERS,
+    BranchChange,
+    ChangeRequest,
+    read_request,
+)
+from taizhang.domain.registers.definitions.branch_changes import CHANGED, REFUSED, WITHDRAWN
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import Register
 from taizhang.web.procedures.branch_changes.forms import RequestCorrectionForm, RequestForm
@@ -20,6 +29,13 @@ from taizhang.web.registers.procedure_pages import Includes, ProcedurePages
 from taizhang.web.registers.views.entries import handle_entry_form
 from taizhang.web.ui.http import refusal_sentence
 from taizhang.web.ui.pages import PageRequest
+
+
+class Reminder(NamedTuple):
+    """Work on the roster that a change needs, with the labels and addresses of the pages on which it is done."""
+
+    text: str
+    links: list[tuple[str, str]]
 
 
 class BranchChangeCard(StepCard):
@@ -37,11 +53,52 @@ class BranchChangeCard(StepCard):
             return gettext("This change has been made directly meanwhile.")
         return refusal_sentence(request.obstacle) if request and request.obstacle else ""
 
+    @cached_property
+    def ended_posts(self) -> str:
+        """The sentences that say who will lose a post when the change is made, or ""."""
+        request = self._open_request
+        if request is None or self.warning:
+            return ""
+        return describe_ended_posts(list_ended_posts(request, request.on), request.place.name)
+
+    @cached_property
+    def reminder(self) -> Reminder | None:
+        """What must happen before a branch can end, or that a branch which was founded still lacks its members."""
+        if CHANGED in self.state.taken and self.state.entry.values.get("change") == BranchChange.FOUNDING:
+            return self._remind_of_members()
+        request = self._open_request
+        if request is None or self.warning or request.delay is None:
+            return None
+        links = self._link_members(request.place) if request.delay.values.get("members") else []
+        return Reminder(refusal_sentence(request.delay), links)
+
+    def _remind_of_members(self) -> Reminder | None:
+        request = read_request(self.state)
+        if request is None or request.new_place is None:
+            return None
+        place = request.new_place
+        count = Membership.objects.on(request.on).filter(organization=place.organization_id).count()
+        if count >= LEAST_FORMAL:
+            return None
+        text = gettext("{name} has {count} members so far. Transfer its members to it, or register them.")
+        links = self._link_members(request.place)
+        if links:
+            query = urlencode({"organization": place.organization.code})
+            links.append((gettext("Register a person"), f"{reverse('person_registration')}?{query}"))
+        return Reminder(text.format(name=place.name, count=count), links)
+
+    def _link_members(self, place: Placement) -> list[tuple[str, str]]:
+        """Link the members at and below `place`, if the user may transfer members."""
+        if not (self.may_write and policy.may(self.request.account, Permission.PEOPLE_EDIT, on=self.request.today)):
+            return []
+        query = urlencode({"organization": place.organization.code})
+        return [(gettext("Choose members to transfer"), f"{reverse('people')}?{query}")]
+
     @property
     def change_url(self) -> str:
         """The address of the form that makes the change, or "" if the user cannot make it now."""
         step = self.state.definition.steps[CHANGED]
-        if self._open_request is None or self.warning or step not in self.state.next_steps:
+        if self._open_request is None or self.warning or self.reminder or step not in self.state.next_steps:
             return ""
         may_edit = policy.may(self.request.account, Permission.ORGS_EDIT, on=self.request.today)
         return reverse("procedures:change", args=[self.state.entry.pk]) if may_edit and super().may_take(step) else ""
@@ -50,6 +107,10 @@ class BranchChangeCard(StepCard):
         """Offer the last step's own form only for a change that was made directly, which is then merely recorded."""
         is_unmade = step.code == CHANGED and not (self._open_request and self._open_request.is_made)
         return not is_unmade and super().may_take(step)
+
+    def is_in_view(self, step: StepDefinition) -> bool:
+        """Offer the refusal and the withdrawal beside the next step, because they are the other usual outcomes."""
+        return step.code in (REFUSED, WITHDRAWN) or super().is_in_view(step)
 
     def name_deadline_source(self, step: StepDefinition) -> str:
         """Cite the regulation only for a founding, because it sets no time for the reply to other requests."""

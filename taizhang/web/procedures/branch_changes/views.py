@@ -8,13 +8,14 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.core.language import in_words
+from taizhang.core.language import in_words, join_sentences
 from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.people.namesakes import distinct_names
 from taizhang.domain.procedures.branch_changes.actions import NewBranch, make_branch_change
+from taizhang.domain.procedures.branch_changes.posts import describe_ended_posts, list_ended_posts
 from taizhang.domain.procedures.branch_changes.requests import BranchChange, ChangeRequest, require_request
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.branch_changes import CHANGED
@@ -110,4 +111,5 @@ def _describe(asked: ChangeRequest) -> str:
         return describe_merger(place, {"on": asked.on, "into": asked.into.organization})
     if asked.change is BranchChange.CLOSURE:
         return describe_closure(place, {"on": asked.on})
-    return gettext("Filled in from the approved request of %(name)s.") % {"name": place.name}
+    origin = gettext("Filled in from the approved request of %(name)s.") % {"name": place.name}
+    return join_sentences(origin, describe_ended_posts(list_ended_posts(asked, asked.on), place.name))

@@ -56,7 +56,7 @@ STEP_KEYS = (
     *("by", "filled_by", "evidence", "needs_papers", "within", "due", "earliest", "latest", "between"),
     *("requires", "rests_on", "review", "if_returned", "closes", "expected", "membership", "since", "fields", "again"),
     *("meeting", "owner", "holds_up", "listed_from", "article", "place_only", "group", "proposes"),
-    *("follows", "or_within", "instead_of", "only_below"),
+    *("follows", "or_within", "instead_of", "only_below", "after_return"),
 )
 MEETING_KEYS = ("kinds", "without_committee", "about", "vote", "quorum", "may_fail")
 SPOKEN_TYPES = NUMBERS | {FieldType.TEXT, FieldType.CHOICE, FieldType.DAY}
@@ -114,6 +114,7 @@ def _read_step(place: Cursor, before: list[str]) -> StepDefinition:
         follows=_read_follows(place.at("follows"), before),
         or_within=_read_interval(place.at("or_within"), before),
         instead_of=_read_choice(place.at("instead_of"), before),
+        after_return=read_flag(place.at("after_return")),
         only_below=only_below.choices(Kind.values) if only_below.given else (),
     )
 
