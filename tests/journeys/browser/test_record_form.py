@@ -150,7 +150,7 @@ def test_a_busy_server_never_leaves_the_roll_of_another_day_or_kind(district, li
     phone.get_by_role("button", name="今天").click()
     phone.get_by_label("议题", exact=True).fill("研究发展党员")
     go_on(phone, "roll")
-    expect(phone.locator("#roll")).not_to_contain_text(district.member.person.name)
+    expect(phone.locator(f"#absent-{district.member.person_id}")).to_have_count(0)
     go_on(phone, "answers")
     phone.get_by_role("button", name="提交审核").click()
     phone.wait_for_selector(".tz-states")
@@ -164,7 +164,7 @@ def test_a_busy_server_never_leaves_the_roll_of_another_day_or_kind(district, li
     for code in ("L02", "L05"):
         phone.locator(f"[name=institutions][value={code}]").dispatch_event("click")
     go_on(phone, "roll")
-    phone.locator("#roll").get_by_text(district.member.person.name).click()
+    phone.locator(f"label[for=absent-{district.member.person_id}]").click()
     phone.reload()
     expect(phone.locator(f"#absent-{district.member.person_id}")).to_be_checked()
     for count in (0, 1):  # The member is not on the committee's roll, and comes back with the mark.
