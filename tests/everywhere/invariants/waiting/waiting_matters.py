@@ -85,7 +85,7 @@ WHY = "情况有变"
 # of dues, which waits for no one subject.
 # The first two are tested in web/reports/test_outdated_results.py and modules/appraisal/test_dependants.py. The next
 # three appear only after a further step, and are in waiting_answers.py. The other lines of a register's draft are
-# tested in web/registers/workbooks/test_branch_lists.py.
+# tested in web/registers/workbooks/test_branch_lists.py, and vacancies in modules/elections.
 WITHOUT_ROW = {
     "outdated results",
     "stored faults",
@@ -97,6 +97,7 @@ WITHOUT_ROW = {
     "returned register drafts",
     "issued registers",
     Kind.REGISTER_ISSUED,
+    "vacancies",
     "dues",
     "inspections",
     "register shortcuts",
