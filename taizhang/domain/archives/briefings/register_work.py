@@ -25,7 +25,7 @@ def list_parts(scope: BriefingScope) -> Iterator[Part]:
     on = scope.on
     own = Duty.objects.filter(organization=scope.place.organization_id, standard=None, issued_at__lt=end_of_day(on))
     due_days = dict(own.unfinished(on).within_reach(on).values_list("source_id", "due_on"))
-    rows = Deadline.objects.filter(pk__in=due_days).select_related("entry__register")
+    rows = Deadline.objects.filter(pk__in=[key for key in due_days if key]).select_related("entry__register")
     deadlines = sorted(rows, key=lambda deadline: (due_days[deadline.pk], deadline.pk))
     items = [_name_deadline(scope, deadline, due_days[deadline.pk]) for deadline in deadlines]
     yield from list_unfinished("台账中限时办理的事项", items, "项")

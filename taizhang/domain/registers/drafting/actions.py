@@ -1,4 +1,4 @@
-"""The actions by which a lower office submits its draft of a register, and the district decides on it.
+"""The actions that publish a drafted register: directly, or when the district approves a lower office's draft.
 
 Only the district may ask organisations for data (rule 9 of docs/burden.md). Its approval publishes the register for the
 area of the submitting office, and imports the workbook's rows. While the draft waits, its import cannot be changed.
@@ -19,10 +19,9 @@ from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.actions.versions.drafts import convert_workbook
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import CODE, TITLE, propose_code, read_basis
-from taizhang.domain.registers.drafting.cost import CAP_BASIS, LONGEST_CAP_BASIS, list_input_labels
+from taizhang.domain.registers.drafting.cost import CAP_BASIS, LONGEST_CAP_BASIS, list_input_labels, refuse_over_cap
 from taizhang.domain.registers.imports.revisions import may_publish, refuse_revision
 from taizhang.domain.registers.imports.rows import ISSUER, NEW
 from taizhang.domain.registers.models import Register
@@ -35,6 +34,23 @@ from taizhang.domain.reviews.resubmissions import require_change_or_reply
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import Move
+
+
+@action
+def convert_workbook(
+    *, run: ImportRun, basis: Answers, where: ImportScope, fictional: bool = False, by: Actor
+) -> ImportRun:
+    """Apply a pending import that creates a new register from an uploaded workbook.
+
+    `basis` holds the register's code, title, founding document and last day, and any document by which it may exceed
+    the cap on burden. None of these affects the imported rows.
+    """
+    waiting = ImportRun.objects.select_for_update().get(pk=run.pk)
+    waiting.answers |= basis
+    waiting.questions = [question for question in waiting.questions if question["key"] not in basis]
+    refuse_over_cap(waiting, by.on)
+    waiting.save(update_fields=["answers", "questions"])
+    return import_runs.apply_in_transaction(run=waiting, where=where, by=by, fictional=fictional)
 
 
 @action

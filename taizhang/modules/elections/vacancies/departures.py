@@ -1,5 +1,6 @@
 """Find whose seats a by-election fills. The answer stays the same after it is confirmed, and in later terms."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
@@ -51,7 +52,7 @@ def find_departures(proceedings: Proceedings) -> Departures:
     return Departures(people, [kind for kind in LEADING_POSTS if kind in expected - held])
 
 
-def _list_tenures(proceedings: Proceedings, posts: list[Post]) -> list[Tenure]:
+def _list_tenures(proceedings: Proceedings, posts: Sequence[Post]) -> list[Tenure]:
     """Describe `posts` as they were before the by-election, whose confirmation may have ended some of them."""
     election = proceedings.election
     elected_on = proceedings.previous_election_on

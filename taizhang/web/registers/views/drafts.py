@@ -16,9 +16,8 @@ from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.actions.versions.drafts import convert_workbook
 from taizhang.domain.registers.definitions.reader.files import parse_definition
-from taizhang.domain.registers.drafting.actions import submit_draft
+from taizhang.domain.registers.drafting.actions import convert_workbook, submit_draft
 from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, ENDS_ON, TITLE, propose_code
 from taizhang.domain.registers.drafting.cost import CAP_BASIS, estimate_run_cost
 from taizhang.domain.registers.drafting.ownership import COMMITTEES
