@@ -17,6 +17,7 @@ from taizhang.domain.orgs.models import ImportRun, Membership
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.entries.entry import Absence, BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity, PaperUpload
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.models import Register
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.voting.ballots import BallotQuestion, Marks
@@ -29,13 +30,14 @@ from tests.everywhere.authorization.apps.inspections.findings import own as own_
 from tests.everywhere.authorization.apps.inspections.findings import own_letter
 from tests.everywhere.authorization.apps.registers import TEXT as REGISTER_TEXT
 from tests.everywhere.authorization.world import MOMENT, World
-from tests.support.factories import cases, notices
+from tests.support.factories import cases, notices, registers
 from tests.support.factories.assessments import scheme_draft
 from tests.support.factories.ballots import counted
 from tests.support.factories.duties import decision_duty, pack_draft
 from tests.support.factories.files.office_lists import LISTS
 from tests.support.factories.filling import BRANCHES, blank_form, upload
 from tests.support.factories.modules.elections import meeting
+from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.schemes import published
 from tests.support.scenarios.district import actor, gathering
 
@@ -193,6 +195,15 @@ def _ended_register(there: World) -> str:
     return reverse("registers:ended_destination", args=[_send_workbook(there).pk, ended.code])
 
 
+def _approved_change(there: World) -> str:
+    """A request to merge the first branch into the second, which the street has approved."""
+    values = {"branch": there.cast.first.code, "into": there.cast.second.code, "reason": "党员人数不足。"}
+    entry = registers.entry(registers.register("branch-changes"), there.cast.first, change="merger", **values)
+    for step in ("requested", "approved"):
+        take_step(entry=entry, step=step, on=DAY, by=SEED)
+    return reverse("procedures:change", args=[entry.pk])
+
+
 def _dues_sheet(there: World) -> str:
     """A sheet of dues that the secretary sent, which leaves a question open."""
     person = there.cast.secretary.person
@@ -226,6 +237,7 @@ ADDRESSES: dict[str, tuple[str, Callable[[World], str]]] = {
     "my_case": ("S", _my_case),
     "findings:new_letter": ("O", _next_letter),
     "inspections:observing": ("O", _observing),
+    "procedures:change": ("O", _approved_change),
     "paper:upload": ("S", _upload),
     "records:check_in_code": ("S", _code),
     "reviews:approvals": ("O", _batch),

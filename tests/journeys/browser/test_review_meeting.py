@@ -92,8 +92,10 @@ def _report(district, live: str, screen: Page, look) -> None:
     screen.get_by_role("link", name="撰写述职报告").click()
     expect(screen.get_by_label("述职报告")).to_have_value(re.compile("应完成任务"))
     look("review-writing")
-    screen.get_by_label("述职报告").press("Control+End")
-    screen.get_by_label("述职报告").press_sequentially("下一步抓好积极分子培养。")
+    press(screen, "提交")  # The gaps of the draft are still open.
+    expect(screen.get_by_role("alert")).to_contain_text("【")
+    text = screen.get_by_label("述职报告")
+    text.fill(re.sub("【.*?】", "下一步抓好积极分子培养。", text.input_value()))
     press(screen, "提交")
     expect(screen.get_by_text("述职报告已提交。")).to_be_visible()
 
