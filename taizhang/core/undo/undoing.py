@@ -1,7 +1,7 @@
 """Undo an action's changes to rows, unless later changes depend on them."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, cast
 
@@ -13,14 +13,14 @@ from psycopg import sql
 
 from taizhang.core.cache_states import LOOKS
 from taizhang.core.models import AppendOnly, AuditEntry, AuditSubject
+from taizhang.core.undo.obstacles import MOST_NAMED, Obstacle, label_model
 from taizhang.core.undo.row_log import Changes, read_stored_rows
-from taizhang.kernel.errors import N_, Refused, name_with_address
+from taizhang.kernel.errors import N_, Refused, Word, name_with_address
 
 Keys = defaultdict[type[models.Model], set[str]]
 
-MOST_NAMED = 5  # The most obstacles that a refusal names.
 # Models whose rows the system generates, and which are deleted together with the row that they refer to.
-CONSEQUENCES = ("duties.duty",)
+CONSEQUENCES = ("duties.duty", "burden.effort")
 # Audit verbs that do not change their subject, and so do not prevent undoing.
 HARMLESS_VERBS = (*LOOKS, "accounts.codes", "duties.issue", "imports.apply")
 
@@ -37,23 +37,27 @@ class _Undoing:
         """Refuse if later changes depend on the rows. Otherwise delete the added rows and restore the others."""
         for label, model_changes in self.changes.items():
             self.removed[apps.get_model(label)] |= set(model_changes["added"])
-        obstacles = list(dict.fromkeys(self._find_obstacles()))
-        if acts := _name_rows({key for keys in self.removed.values() for key in keys}, self.since, acts_only=True):
+        blocking = defaultdict[type[models.Model], set[str]](set)
+        for model, keys in self._find_blocking_rows():
+            blocking[model] |= keys
+        if acts := _name_later_acts({key for keys in self.removed.values() for key in keys}, self.since):
             raise _build_worked_on_error(acts)
-        if obstacles:
-            raise build_built_on_error(obstacles)
+        if blocking:
+            raise build_built_on_error(_describe_obstacles(blocking, self.since))
         for model, keys in self.removed.items():
             _delete(model, keys)
         for label, model_changes in self.changes.items():
             _insert(apps.get_model(label), model_changes["deleted"])
             _restore(apps.get_model(label), model_changes["changed"])
 
-    def _find_obstacles(self) -> Iterator[str]:
-        """Yield a description of each later change that prevents the undo, and add dependent rows to `removed`."""
+    def _find_blocking_rows(self) -> Iterator[tuple[type[models.Model], set[str]]]:
+        """Yield the IDs of the rows that prevent the undo with their model, and add dependent rows to `removed`."""
         for label, model_changes in self.changes.items():
-            if issubclass(apps.get_model(label), AppendOnly):
-                yield label
-            yield from _find_later_changes(apps.get_model(label), model_changes["changed"], self.since)
+            model = apps.get_model(label)
+            if issubclass(model, AppendOnly):
+                yield model, {key for keys in model_changes.values() for key in keys}
+            if differing := find_changed_rows(model, model_changes["changed"]):
+                yield model, differing
         unchecked_models = list(self.removed)
         while unchecked_models:
             model = unchecked_models.pop()
@@ -63,7 +67,7 @@ class _Undoing:
                     self.removed[relation.related_model] |= rows
                     unchecked_models.append(relation.related_model)
                 elif rows:
-                    yield from _name_rows(rows, self.since)
+                    yield relation.related_model, rows
 
     def _find_references(self, relation: Any, keys: Iterable[str]) -> set[str]:
         """Return the IDs of the rows that would still refer to the deleted rows `keys` through `relation`.
@@ -92,7 +96,8 @@ def undo_changes(changes: Changes, since: int) -> None:
             with connection.cursor() as cursor:
                 cursor.execute("SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL DEFERRED")
     except IntegrityError as error:
-        raise build_built_on_error([]) from error
+        clash = Word(N_("an entry that now has the same name, number or dates"))
+        raise build_built_on_error([clash]) from error
 
 
 def refuse_later_acts(act: AuditEntry, verbs: Collection[str]) -> None:
@@ -135,31 +140,29 @@ def find_changed_rows(model: type[models.Model], changed: Mapping[str, Any]) -> 
     }
 
 
-def _find_later_changes(model: type[models.Model], changed: Mapping[str, Any], since: int) -> Iterator[str]:
-    """Yield descriptions of the later actions that altered rows in `changed`, or nothing if none differs."""
-    if differing := find_changed_rows(model, changed):
-        yield from _name_rows(differing, since) or [model._meta.label]
+def _describe_obstacles(blocking: Keys, since: int) -> list[Obstacle]:
+    """Describe the `blocking` rows by their kind, each with the actions that wrote them after the entry `since`."""
+    by_kind = defaultdict[str, set[str]](set)
+    for model, keys in blocking.items():
+        by_kind[label_model(model)] |= keys
+    return [Obstacle(what, len(keys), _name_later_acts(keys, since)) for what, keys in by_kind.items()]
 
 
-def _name_rows(keys: set[str], since: int, *, acts_only: bool = False) -> list[str]:
-    """List, for an error message, the actions that changed the rows `keys` after the audit entry number `since`.
-
-    If no such action is found, the list holds only the number of rows, or is empty with `acts_only`.
-    """
+def _name_later_acts(keys: set[str], since: int) -> list[str]:
+    """List, for an error message, the actions that changed the rows `keys` after the audit entry number `since`."""
     many = AuditSubject.objects.filter(subject_id__in=_select(keys), entry__gt=since).values("entry")
     later = AuditEntry.objects.filter(number__gt=since).exclude(verb__in=HARMLESS_VERBS)
     acts = later.filter(models.Q(subject_id__in=_select(keys)) | models.Q(number__in=many))[:MOST_NAMED]
-    names = [_name_act(act) for act in acts]
-    return names or ([] if acts_only else [str(len(keys))])
+    return list(dict.fromkeys(map(_name_act, acts)))
 
 
-def build_built_on_error(named: list[str]) -> Refused:
+def build_built_on_error(named: Sequence[str | Obstacle]) -> Refused:
     """Build the refusal of an undo on which the things `named` are built."""
     return Refused(
         N_("This can no longer be undone, as later entries build on it: {things}."),
         N_("Undo or delete those first, or correct single rows on their pages."),
         code="undo.built-on",
-        things=named[:MOST_NAMED] or ["…"],
+        things=list(named),
     )
 
 

@@ -5,14 +5,13 @@ from contextlib import AbstractContextManager
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Model, Q
+from django.db.models import Model
 from django.dispatch import receiver
 
 from taizhang.core.actions import Note, action_finishing, consequences
 from taizhang.core.actor import Actor
 from taizhang.core.tracking import Changes
 from taizhang.core.undo import row_log
-from taizhang.domain.duties.issuing.begun_periods import find_choice, select_settled_duties
 from taizhang.domain.duties.models import Coverage, Duty
 from taizhang.domain.duties.signals import duties_judged, waivers_withdrawn
 from taizhang.domain.orgs.models import Group, ImportRun, Membership, Organization, Post
@@ -20,7 +19,7 @@ from taizhang.domain.orgs.signals import import_followers_wanted, import_undoing
 from taizhang.domain.records.actions.coverage import complete_covered
 from taizhang.domain.records.actions.facts import check_duties_against_facts
 from taizhang.domain.records.actions.points import update_points_of_facts, update_record_points
-from taizhang.domain.records.actions.unissuing import delete_duties, delete_duties_no_longer_required
+from taizhang.domain.records.actions.unissuing import delete_duties_no_longer_required, delete_settled_duties
 from taizhang.domain.records.models import Claim
 
 
@@ -67,17 +66,9 @@ def follow_undoing_with_duties(run: ImportRun, by: Actor, **_signal: Any) -> Abs
 
 @receiver(import_undoing, dispatch_uid="taizhang.duties-of-undone-organizations")
 def delete_settled_duties_of_undone_organizations(changes: row_log.Changes, by: Actor, **_signal: Any) -> None:
-    """Delete the duties of an import's new organisations that were waived or marked as done automatically.
-
-    Their open duties are deleted along with them, but these would prevent the undoing.
-    """
-    added_ids = changes.get(Organization._meta.label_lower, {}).get("added")
-    if not added_ids:
-        return
-    is_settled = Q(waiver__lapsed=True)
-    if choice := find_choice():
-        is_settled |= Q(pk__in=select_settled_duties(choice).values("pk"))
-    delete_duties(Duty.objects.filter(is_settled, organization__in=added_ids, standard__isnull=False), by)
+    """Delete the duties of an import's new organisations that were waived or marked as done automatically."""
+    if added_ids := changes.get(Organization._meta.label_lower, {}).get("added"):
+        delete_settled_duties(added_ids, by)
 
 
 def _list_changed(changes: Changes, model: type[Model]) -> list[str]:

@@ -104,7 +104,7 @@ class RecordChangeFormatter:
         """Return the name of the person with the id `key`, or "a person" if the name is not available."""
         return self.people.get(key) or gettext("a person")
 
-    def _requirements(self, codes: list[str]) -> str:
+    def _institutions(self, codes: list[str]) -> str:
         return self._joined(requirement_names(self.pack, codes))
 
     def _theme(self, code: str) -> str:

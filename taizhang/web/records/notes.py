@@ -13,6 +13,7 @@ from taizhang.domain.records.entries.plan import RecordPreview
 from taizhang.domain.records.reviews.doubts import BACKDATED, COMBINATION, GAPS, NO_AMOUNT, NO_CONTENT, describe_doubts
 from taizhang.domain.records.rolls.attendance import BIRTHDAYS
 from taizhang.web.records import labels
+from taizhang.web.records.calendar.confirmations import stands_for
 from taizhang.web.records.form_page import FormPage
 from taizhang.web.records.forms import find_error_field
 from taizhang.web.records.parts import find_owner
@@ -50,6 +51,7 @@ class Note(NamedTuple):
     weight: NoteSeverity
     is_fixed_by_files: bool = False
     removable_kind: str = ""  # The code of a kind of gathering that a button in the note removes from the record.
+    removable_topic: str = ""  # A topic that a button in the note removes from the record.
 
 
 def collect_notes(sheet: FormPage) -> dict[str, list[Note]]:
@@ -94,6 +96,8 @@ def _list_warnings(sheet: FormPage, preview: RecordPreview) -> Iterator[tuple[st
             yield "held_on", Note(text, NoteSeverity.WARNING)
     for note in _question_birthdays(preview):
         yield "roll", note
+    for note in _question_topics(sheet):
+        yield "topics", note
     if sheet.plan and sheet.plan.day != sheet.day:
         # A draft keeps its day when the gathering is postponed.
         text = gettext("This gathering is planned for {day}. Check the date.").format(day=format_day(sheet.plan.day))
@@ -112,6 +116,20 @@ def _question_birthdays(preview: RecordPreview) -> Iterator[Note]:
         elif remark.code == UNNAMED_BIRTHDAY and preview.turnout.attended:
             kind = next(code for code, asks in preview.asked.named.items() if asks == BIRTHDAYS)
             yield Note(remark.sentence(gettext), NoteSeverity.WARNING, removable_kind=kind)
+
+
+def _question_topics(sheet: FormPage) -> Iterator[Note]:
+    """Yield a warning for each topic that stands for an unticked kind which the stored record or its plan has."""
+    source = sheet.revises or sheet.plan
+    if source is None or sheet.pack is None:
+        return
+    unticked = set(source.institutions) - set(sheet.typed.requirements)
+    rules = [rule for rule in sheet.pack.institutions if rule.code in unticked]
+    for topic in filter(None, map(str.strip, sheet.typed.text("topics").splitlines())):
+        if rule := next((rule for rule in rules if stands_for(topic, rule)), None):
+            sentence = gettext("“{kind}” is not ticked, but the topics still say “{topic}”. The minutes print that.")
+            text = sentence.format(kind=sheet.name_of(rule.code), topic=topic)
+            yield Note(text, NoteSeverity.WARNING, removable_topic=topic)
 
 
 def _describe_consequence(code: str, preview: RecordPreview) -> str:

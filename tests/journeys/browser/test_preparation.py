@@ -120,7 +120,7 @@ def test_a_birthday_is_removed_from_a_returned_record_where_the_warning_is(distr
     assert not record.claims.filter(duty__institution="L11").exists()
 
     # The page that changes only the roll leads to the kinds.
-    record = gathering(district, "L05", "L11", named=named, held_on=date(2018, 5, 10))
+    record = gathering(district, "L05", "L11", named=named, held_on=date(2018, 5, 10), topics=(ITEMS[0], BIRTHDAYS))
     screen.goto(f"{live}/records/{record.pk}/revision/?part=roll")
     screen.locator(f"label[for=named-L11-{celebrated.pk}]").click()
     screen.get_by_role("button", name="提交审核").click()
@@ -128,9 +128,15 @@ def test_a_birthday_is_removed_from_a_returned_record_where_the_warning_is(distr
     expect_screen(screen, "kinds")
     photograph("kinds")
     screen.locator("label[data-code=L11]").click()
-    for name in ("content", "roll", "answers"):
+    for _attempt in ("opens the topics", "stops at the warning"):
+        go_on(screen, "content")
+    expect(screen.locator("#notes-topics")).to_contain_text(f"议题中仍有“{BIRTHDAYS}”")
+    photograph("topic")
+    screen.get_by_role("button", name="去掉这条议题").click()
+    expect(screen.locator("[data-next]")).to_be_focused()
+    for name in ("roll", "answers"):
         go_on(screen, name)
     screen.get_by_role("button", name="提交审核").click()
     expect(screen.locator("form[data-record]")).to_have_count(0)
     record.refresh_from_db()
-    assert record.institutions == ["L05"]
+    assert (record.institutions, record.topics) == (["L05"], [ITEMS[0]])

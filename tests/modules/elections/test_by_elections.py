@@ -35,6 +35,7 @@ from tests.modules.elections.stages import CONFIRMED_ON, LAST_ELECTION, confirme
 from tests.support.factories import orgs
 from tests.support.factories.modules.elections import DAY, Meeting, add_members, by_election
 from tests.support.factories.orgs import SEED
+from tests.support.response_texts import read_text
 from tests.support.scenarios.district import actor, browser_of, district, seen_lately
 from tests.support.scenarios.people import Cast
 from tests.support.snapshots import once_built
@@ -127,7 +128,8 @@ def test_a_vacancy_is_seen_and_filled_on_the_pages_with_one_return(vacancy):
     secretary, office = (seen_lately(browser_of(person)) for person in (town.secretary, town.street_officer))
     assert "缺额1名" in secretary.get("/").text
     assert "缺额1名" in office.get("/organizations/HJ1/").text
-    assert "班子有缺额的党组织：1个" in office.get("/inbox/?view=messages").text
+    below = "班子有缺额的党组织：1个"
+    assert all(below in office.get(address).text for address in ("/", "/inbox/"))
     listed = office.get("/elections/?state=vacant").text
     assert ("缺额1名" in listed, "/organizations/HJ2/" in listed) == (True, False)
     assert "筹备补选" in secretary.get("/elections/").text
@@ -135,6 +137,8 @@ def test_a_vacancy_is_seen_and_filled_on_the_pages_with_one_return(vacancy):
     assert secretary.post(OPENING, {"held_on": DAY, "seats": 1}).status_code == 303
     held = Meeting(Election.objects.get(is_by_election=True), actor(town.secretary))
     page = reverse("elections:election", args=[held.election.pk])
+    assert [below in office.get(f"/inbox/{view}").text for view in ("", "?view=others")] == [False, True]
+    assert "补选" in read_text(secretary.get("/organizations/HJ1/handover.docx"))
     home = secretary.get("/").text
     assert ("缺额1名" in home, page in home, "筹备换届" in home) == (False, True, True)
     for trail in (read_trail(secretary, page), read_trail(secretary, f"{page}candidates/")):

@@ -2,12 +2,18 @@
 
 import re
 from datetime import date
+from io import BytesIO
 
 import pytest
+from docx import Document
+from pypdfium2 import PdfDocument
 
 from taizhang.domain.procedures.branch_changes.actions import NewBranch, make_branch_change
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.registers.actions.steps.steps import take_step, undo_step
+from taizhang.domain.reports.typesetting.book import Text
+from taizhang.domain.reports.typesetting.formats import typeset_leaflet
+from taizhang.domain.reports.typesetting.leaflet import Leaflet
 from taizhang.web.additions import handover_list, home_page
 from taizhang.web.ui.discovery import load_extensions
 from tests.modules.dues.rows import store_payment
@@ -66,6 +72,28 @@ def test_steps_in_registers_are_named_and_an_applicant_only_by_number(cast, sign
     text = read_paper(signed_in("secretary"), f"{BRANCH}handover.docx")
     assert "书记面对面谈党建“落实送学联系人”（" in text and applicant.reference.zh in text and "林晓" not in text
     assert applicant.reference.zh not in read_paper(signed_in("recorder"), f"{BRANCH}handover.docx")
+
+
+def test_a_request_is_handed_over_until_its_change_is_made(cast, signed_in, demo_day):
+    values = {"branch": "HJ1", "change": "merger", "into": cast.second.code, "reason": "便于就近活动。"}
+    entry = registers.entry(registers.register("branch-changes"), cast.first, **values)
+    client = signed_in("secretary")
+    for step, task in (("requested", "研究批复"), ("approved", "办理变更"), ("withdrawn", None)):
+        take_step(entry=entry, step=step, on=DAY, by=SEED)
+        text = read_paper(client, f"{BRANCH}handover.docx")
+        awaited = re.findall("待上级办理的事项1项：组织设置和班子调整“汇金一支部 · 合并党支部”（待(.*?)）", text)
+        assert awaited == ([task] if task else [])
+
+
+def test_the_signatures_take_the_end_of_the_text_to_their_page():
+    items = (Text(f"第{number}项。") for number in range(36))
+    blocks = (*items, Text("未销号问题：无。"), Text("说明", is_note=True))
+    leaflet = Leaflet("交接清单", "", blocks, ("移交人：", "接交人：", "监交人："))
+    _first, last = PdfDocument(typeset_leaflet(leaflet, "pdf", DAY))
+    assert last.get_textpage().get_text_range().startswith("第")
+    lines = Document(BytesIO(typeset_leaflet(leaflet, "docx", DAY))).paragraphs
+    kept = [line.text for line in lines if line.paragraph_format.keep_with_next]
+    assert kept[:4] == ["第35项。", "未销号问题：无。", "说明", "移交人："]
 
 
 def test_the_self_report_and_the_handover_list_add_up(cast, signed_in):

@@ -6,14 +6,17 @@ from unittest.mock import patch
 
 import pytest
 from django.urls import reverse
+from django.utils.translation import gettext, override
 from docx import Document
 
 from taizhang.core.actor import system_actor
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.cases.models import Case
+from taizhang.domain.duties.actions.decisions import drop_duties
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.forms.models import Effort
 from taizhang.domain.inspections.visits.models import Visit
 from taizhang.domain.notices.actions.lapses import end_lapsed_grants
 from taizhang.domain.orgs.actions.memberships import transfer_member
@@ -23,6 +26,8 @@ from taizhang.domain.orgs.tree import reorganizations
 from taizhang.domain.orgs.tree.reorganizations import PeriodLock
 from taizhang.domain.orgs.tree.successions import find_mergers
 from taizhang.domain.procedures.branch_changes.actions import NewBranch, make_branch_change
+from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.models import GatheringPlan
 from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entries
 from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.steps import take_step, undo_step
@@ -170,7 +175,7 @@ def test_the_papers_of_a_corrected_request_agree_and_are_marked_once_it_is_withd
     officer.send(at("steps", entry.pk), {"reply_number": "示党〔2018〕7号"}, "approved")
 
     asked, reply = (print_paper(officer, entry, code) for code in ("request", "reply"))
-    assert "关于分设第五支部的请示" in asked and "更正" in asked
+    assert "关于分设第五支部的请示" in asked and "更正" not in asked and "第四支部" not in asked
     assert "《关于分设第五支部的请示》" in reply and "更正" not in reply
     form = read(officer.open(reverse("procedures:change", args=[entry.pk])))
     relief = f"免去{town.secretary.person.name}同志{name(town.first)}书记职务。"
@@ -307,9 +312,67 @@ def test_a_program_that_undoes_the_step_undoes_the_change(town):
 def test_a_merger_stays_once_the_successor_has_met(town):
     entry = request(town.second, "merger", "approved", into=town.first.code)
     taken = make_branch_change(entry=entry, on=DAY, because=REASON, by=SEED)
-    gathering(town, held_on=DAY, at=SEED.at)
-    with refused("undo.built-on"):
+    record = gathering(town, held_on=DAY, at=SEED.at)
+    with refused("undo.built-on") as refusal:
         undo_step(step=taken, because="日期有误", by=SEED)
+    assert f"{record.title}（{DAY}）" in str(refusal.value) and f"/records/{record.pk}/" in str(refusal.value)
+
+
+def approve_split(town):
+    members = [orgs.person(town.first, name=member) for member in MEMBERS]
+    return request(town.first, "split", "approved", new_name=NEW_NAME, moving=[str(one.pk) for one in members]), members
+
+
+def split(entry):
+    return make_branch_change(entry=entry, on=DAY, because=REASON, new=NewBranch("N-1"), by=SEED)
+
+
+def test_a_split_is_undone_despite_an_earlier_record_and_what_followed_by_itself(town):
+    entry, members = approve_split(town)
+    record = gathering(town, held_on=DAY, at=SEED.at - timedelta(minutes=5))
+    admission = registers.entry(
+        registers.register("joining-the-party"), town.first, name="石望舒", born_on="1995-03-04"
+    )
+    Entry.objects.filter(pk=admission.pk).update(person=members[3])
+    registers.step_taken(admission, "applied")
+    before = read_tree()
+    taken = split(entry)
+    approve_records(submission_ids=[record.submission_id], by=actor(town.street_officer, SEED.at))
+    branch = Organization.objects.get(code="N-1")
+    assert branch.register_entries.get() == admission
+    later = actor(town.street_officer, SEED.at + timedelta(days=1))
+    issue_duties(period=Period.parse("2018-M06"), on=later.on, by=system_actor(later.at))
+    drop_duties(duties=list(branch.duties.exclude(standard=None)), because="不再适用", by=SEED)
+    Effort.objects.create(organization=branch, month=DAY.replace(day=1), source="records")
+
+    undo_step(step=taken, because="日期有误", by=later)
+    admission.refresh_from_db()
+    assert (read_tree(), admission.organization, admission.moves.count()) == (before, town.first, 0)
+    assert town.first.duties.unfinished(later.on).filter(source_id__in=admission.deadlines.values("pk")).count() == 1
+
+
+def test_the_refusal_to_undo_a_split_names_what_the_new_branch_has(town):
+    taken = split(approve_split(town)[0])
+    branch = Organization.objects.get(code="N-1")
+    entry = registers.entry(registers.register(CODE), branch, branch="N-1", change="closure", reason=REASON)
+    GatheringPlan.objects.create(organization=branch, institutions=["L05"], day=DAY, changed_at=SEED.at)
+    with refused("undo.built-on") as refusal:
+        undo_step(step=taken, because="日期有误", by=SEED)
+    with override("zh-hans"):
+        sentence = refusal.value.sentence(gettext)
+    assert "活动安排1项" in sentence and "台账条目1项：" in sentence and entry.name in sentence
+
+
+def test_the_number_of_another_reply_is_asked_about(town):
+    request(town.second, "merger", "approved", into=town.first.code, reply_number="示党〔2018〕7号")
+    entry = request(town.first, "merger", into=town.joint.code)
+
+    def answer(number):
+        body = {"id": new(), "step": "approved", "on": str(DAY), "values": {"reply_number": number}}
+        return program_of(town.street_officer).post(f"registers/entries/{entry.pk}/steps", body)
+
+    assert "registers.reply-number" in answer("示党[2018] 7号").text
+    assert answer("示党〔2018〕8号").status_code < 300
 
 
 def test_a_branch_whose_merger_was_undone_has_no_successor_when_it_is_closed(town):

@@ -14,7 +14,7 @@ from taizhang.domain.counts.indicators.duties.programme import list_requirements
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs.in_force import find_pack
 from taizhang.domain.duties.states import write_state_filter
-from taizhang.domain.records.models import Activity, Decision, GatheringPlan
+from taizhang.domain.records.models import Activity, Correction, Decision, GatheringPlan
 from taizhang.domain.records.planning import name_kinds
 from taizhang.domain.registers.models import Deadline
 from taizhang.domain.reports.fields.printouts import SEPARATOR
@@ -81,11 +81,16 @@ def _name_deadlines(scope: BriefingScope, rows: Iterable[tuple[str, date]]) -> l
 
 
 def _list_records(scope: BriefingScope) -> Iterator[Part]:
-    """Yield the records that were sent back, and those that await review."""
+    """Yield the records that were sent back, those that await review, and today also those with an open correction."""
     returned = Submission.objects.in_states([State.RETURNED], scope.on).exclude(decided_at__gte=end_of_day(scope.on))
-    groups = {"退回待修改的记录": returned, "已提交、待审核的记录": Submission.objects.waiting_on(scope.on)}
-    for label, submissions in groups.items():
-        records = Activity.objects.filter(organization=scope.place.organization_id, submission__in=submissions)
+    groups = {
+        "退回待修改的记录": Q(submission__in=returned),
+        "已提交、待审核的记录": Q(submission__in=Submission.objects.waiting_on(scope.on)),
+    }
+    if scope.on == scope.viewer.today:
+        groups["申请更正、尚未办结的记录"] = Q(pk__in=Correction.objects.open().values("activity"))
+    for label, condition in groups.items():
+        records = Activity.objects.filter(condition, organization=scope.place.organization_id)
         rows = records.order_by("held_on", "pk").values_list("title", "held_on")
         items = [f"{quote(title)}（{scope.name_day(held_on)}）" for title, held_on in rows]
         yield from list_unfinished(label, items, "条")

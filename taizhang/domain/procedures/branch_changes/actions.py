@@ -10,13 +10,14 @@ from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Max, QuerySet
+from django.db.models import Q, QuerySet
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
+from taizhang.core.undo.obstacles import MOST_NAMED, Obstacle, label_model
 from taizhang.core.undo.row_log import Changes, RowLog, read_stored_rows
-from taizhang.core.undo.undoing import undo_changes
+from taizhang.core.undo.undoing import build_built_on_error, undo_changes
 from taizhang.domain.access.actions.grants import restore_lapsed_grants
 from taizhang.domain.access.actions.staffing import change_secretary
 from taizhang.domain.access.authority import Authority
@@ -28,21 +29,25 @@ from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create
 from taizhang.domain.orgs.actions.placements import close_organization, merge_organizations, split_organization
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.merges.rules import load_rules
 from taizhang.domain.orgs.models import Group, Membership, Office, Organization, Placement, Post
 from taizhang.domain.orgs.signals import tenures_ended, tree_changed
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
 from taizhang.domain.orgs.tree.reorganizations import refuse_locked_change
 from taizhang.domain.procedures.branch_changes.posts import list_ended_posts
 from taizhang.domain.procedures.branch_changes.requests import OBSTACLE, BranchChange, ChangeRequest, require_request
+from taizhang.domain.procedures.roster.actions.entries import relocate_entries_of
+from taizhang.domain.records.actions.records import ROLL_LINES
+from taizhang.domain.records.actions.unissuing import delete_settled_duties
+from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.actions.effects.progress import load_state
 from taizhang.domain.registers.actions.entries.entries import lock_entry
 from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.definitions.branch_changes import CHANGED
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.steps.rules import require_day, require_possible
-from taizhang.kernel.errors import N_, Refused, Word
+from taizhang.kernel.errors import N_, Refused, name_with_address
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.workflow import State
 
 MADE = "registers.change-branch"
 UNDONE = "registers.undo-branch-change"
@@ -112,13 +117,27 @@ def undo_branch_change(entry: Entry, made: AuditEntry, by: Actor) -> None:
             code="undo.built-on",
         )
     if Membership._meta.label_lower in rows:
-        _refuse_later_events(into or place, on)
+        _refuse_later_rolls(into or place, on, made)
     holders = list(Post.objects.filter(pk__in=_list_added(rows, Post)).values_list("person", flat=True))
-    undo_changes(rows, made.number)
+    _restore_rows(rows, made.number, by)
     note(Note(UNDONE, entry, by, details={"on": on}, subjects=[place.organization_id]))
     _restore_consequences(place.organization_id, made, by)
     tenures_ended.send(sender=Post, people=holders, by=by)
     tree_changed.send(sender=Placement, by=by)
+
+
+def _restore_rows(rows: Changes, since: int, by: Actor) -> None:
+    """Undo the `rows` of a change. A new branch is removed last, when it has lost what came to it automatically."""
+    branch_ids = _list_added(rows, Organization)
+    if not branch_ids:
+        undo_changes(rows, since)
+        return
+    members = list(Membership.objects.filter(organization__in=branch_ids).values_list("person", flat=True))
+    of_branch = {Organization._meta.label_lower, Placement._meta.label_lower}
+    undo_changes({label: changes for label, changes in rows.items() if label not in of_branch}, since)
+    relocate_entries_of(members, by)
+    delete_settled_duties(branch_ids, by)
+    undo_changes({label: rows[label] for label in of_branch}, since)
 
 
 def _restore_consequences(branch_id: UUID, made: AuditEntry, by: Actor) -> None:
@@ -203,7 +222,7 @@ def _watch(log: RowLog, rows: QuerySet[Any]) -> None:
     log.watch(rows.model, rows.values_list("pk", flat=True), rows)
 
 
-def _list_added(rows: Changes, model: type[Placement | Membership | Post]) -> list[str]:
+def _list_added(rows: Changes, model: type[Organization | Placement | Membership | Post]) -> list[str]:
     return list(rows.get(model._meta.label_lower, {}).get("added", ()))
 
 
@@ -212,16 +231,17 @@ def _hash_added_rows(rows: Changes) -> str:
     return sha256(json.dumps(stored, sort_keys=True).encode()).hexdigest()
 
 
-def _refuse_later_events(place: Placement, on: date) -> None:
-    """Refuse to move members back if the branch at `place` has recorded anything with its new roster since `on`."""
-    for events in load_rules().events:
-        last = events.find().filter(organization=place.organization_id).aggregate(last=Max(events.day))["last"]
-        if last is not None and last >= on:
-            raise Refused(
-                N_("This can no longer be undone, because {name} has {what} on {day}."),
-                N_("Make a further change instead."),
-                code="undo.built-on",
-                name=place.name,
-                what=Word(events.what),
-                day=last,
-            )
+def _refuse_later_rolls(place: Placement, on: date, made: AuditEntry) -> None:
+    """Refuse to move members back if a record of the branch at `place` has the roll that the change `made` gave it.
+
+    A record that was filed before the change still has the former roll, unless a revision has updated that.
+    """
+    revisions = AuditEntry.objects.filter(number__gt=made.number, verb="records.revise")
+    updated = revisions.filter(details__before__has_key=ROLL_LINES).values("subject_id")
+    records = Activity.objects.filter(
+        Q(recorded_at__gte=made.at) | Q(pk__in=updated), organization=place.organization_id, held_on__gte=on
+    )
+    standing = list(records.exclude(submission__state=State.WITHDRAWN).order_by("held_on", "pk"))
+    if standing:
+        names = [name_with_address(f"{row.title}（{row.held_on}）", f"/records/{row.pk}/") for row in standing]
+        raise build_built_on_error([Obstacle(label_model(Activity), len(standing), names[:MOST_NAMED])])

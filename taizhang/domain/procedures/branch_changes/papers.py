@@ -11,7 +11,14 @@ from taizhang.domain.procedures.branch_changes.actions import find_made_change
 from taizhang.domain.procedures.branch_changes.posts import EndedPost, describe_ended_posts, list_ended_posts
 from taizhang.domain.procedures.branch_changes.requests import BranchChange, read_request
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.definitions.branch_changes import APPROVED, CHANGED, REFUSED, REQUESTED, WITHDRAWN
+from taizhang.domain.registers.definitions.branch_changes import (
+    APPROVED,
+    CHANGED,
+    REFUSED,
+    REPLY_NUMBER,
+    REQUESTED,
+    WITHDRAWN,
+)
 from taizhang.domain.registers.definitions.papers import PaperDefinition, PlaceholderSource
 from taizhang.domain.registers.definitions.placeholders import FIELD
 from taizhang.domain.registers.papers.rules import PaperRules, PlaceholderReader
@@ -43,7 +50,7 @@ class BranchChangePaperRules(PaperRules):
 
     def find_number(self, state: EntryState, paper: PaperDefinition) -> str:
         """Return the number that was typed for the reply, whether that approves or refuses."""
-        return str(state.entry.values.get("reply_number", "")) if paper.step in (APPROVED, REFUSED) else ""
+        return str(state.entry.values.get(REPLY_NUMBER, "")) if paper.step in (APPROVED, REFUSED) else ""
 
     def describe_withdrawal(self, state: EntryState) -> str:
         """Say when the request was withdrawn, which also voids a reply that approved it."""

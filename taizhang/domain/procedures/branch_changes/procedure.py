@@ -1,12 +1,15 @@
 """The procedure that keeps a request for a change of a branch in agreement with the tree and the roster."""
 
-from collections.abc import Collection, Iterable, Sequence
+import unicodedata
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import date
 from uuid import UUID
 
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
+from taizhang.core.safeguards.doubts import Doubt
+from taizhang.domain.orgs.tree.past_places import find_nearest_place
 from taizhang.domain.procedures.branch_changes.actions import find_made_change, undo_branch_change
 from taizhang.domain.procedures.branch_changes.requests import (
     OBSTACLE,
@@ -20,14 +23,16 @@ from taizhang.domain.registers.definitions.branch_changes import (
     APPROVED,
     CHANGED,
     REFUSED,
+    REPLY_NUMBER,
     REQUESTED,
     is_about_branch_changes,
 )
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
-from taizhang.domain.registers.entries.rules import EntryRules
+from taizhang.domain.registers.entries.rules import EntryRules, Values
 from taizhang.domain.registers.models import Entry, StepTaken, Turn
 from taizhang.domain.registers.procedure import Procedure
+from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
 # The fields that the request states, and on which the reply therefore rests.
@@ -105,8 +110,32 @@ class BranchChangeEntryRules(EntryRules):
             faults[state.entry.pk] = Refused(rule, remedy, code="registers.closed")
         return faults
 
+    def find_doubts(self, entry: Entry, before: Values, on: date) -> Iterator[Doubt]:
+        """Ask about the number of a reply that the same street or unit has given to another reply."""
+        typed = entry.values.get(REPLY_NUMBER)
+        if not typed or typed == before.get(REPLY_NUMBER):
+            return
+        path = find_nearest_place(entry.organization_id, on).path
+        committee_path = (*trees.above(path), path)[:2][-1]
+        replies = Entry.objects.of(entry.register_code).active().filter(values__has_key=REPLY_NUMBER)
+        for other in replies.within(committee_path, on).exclude(pk=entry.pk).order_by("year", "serial"):
+            if _normalize(other.values[REPLY_NUMBER]) == _normalize(typed):
+                yield Doubt(
+                    N_("The reply in {entry} already has the number {number}."),
+                    N_("Check the number, unless one reply answers both requests."),
+                    code="registers.reply-number",
+                    entry=other.reference,
+                    number=typed,
+                )
+                return
+
     def remove(self, entries: Sequence[Entry]) -> None:
         """Refuse to remove an entry while the change that it made stands."""
         if any(map(find_made_change, entries)):
             rule = N_("The change has been made with these details.")
             raise Refused(rule, N_("Undo that step first."), code="registers.closed")
+
+
+def _normalize(number: str) -> str:
+    """Reduce a document number to its letters and digits, because clerks type several kinds of bracket."""
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", number)))

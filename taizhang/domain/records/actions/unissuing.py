@@ -14,9 +14,14 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.core.stored_faults import list_noted_keys, note_faults
-from taizhang.core.undo.undoing import MOST_NAMED
+from taizhang.core.undo.obstacles import MOST_NAMED
 from taizhang.domain.duties.actions.waivers import lock_duties
-from taizhang.domain.duties.issuing.begun_periods import is_left_out, select_unlocked_duties
+from taizhang.domain.duties.issuing.begun_periods import (
+    find_choice,
+    is_left_out,
+    select_settled_duties,
+    select_unlocked_duties,
+)
 from taizhang.domain.duties.late_changes import build_locked_refusal
 from taizhang.domain.duties.models import Duty, DutySubmission, Explanation, Fulfilment, Judgement, Seal, Waiver
 from taizhang.domain.duties.models.duty import DutyQuerySet
@@ -111,6 +116,17 @@ def delete_duties(candidates: DutyQuerySet, by: Actor) -> int:
         count_earlier_entries(select_unlocked_duties(others.within_reach(by.on)), by)
         update_record_points(activity_ids=list(owners), by=by)
     return len(keys)
+
+
+def delete_settled_duties(organization_ids: Collection[UUID | str], by: Actor) -> None:
+    """Delete the duties that were waived or marked as done automatically, of organisations that an undo removes.
+
+    Their open duties are deleted along with them, but these would prevent the undoing. Call this inside an action.
+    """
+    is_settled = Q(waiver__lapsed=True)
+    if choice := find_choice():
+        is_settled |= Q(pk__in=select_settled_duties(choice).values("pk"))
+    delete_duties(Duty.objects.filter(is_settled, organization__in=organization_ids, standard__isnull=False), by)
 
 
 def _delete_left_behind(keys: Collection[UUID], by: Actor) -> None:

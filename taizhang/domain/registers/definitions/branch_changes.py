@@ -7,6 +7,7 @@ APPROVED = "approved"
 CHANGED = "changed"
 REFUSED = "refused"
 WITHDRAWN = "withdrawn"
+REPLY_NUMBER = "reply_number"
 CHANGES = frozenset({"founding", "split", "merger", "closure", "appointment"})
 
 

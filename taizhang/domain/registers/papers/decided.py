@@ -53,8 +53,7 @@ def recall_decided(form: WordForm | BuiltForm, states: Sequence[EntryState]) -> 
         step, printed = _find_subject(form, definition)
         if find_paper_rules(decisions.state).prints_present_values:
             recalled.append(decisions.state)
-            own = [] if isinstance(form, WordForm) else decisions.list_corrections(step)
-            corrected.append((decisions.state, own, _list_stated(form, definition)))
+            corrected.append((decisions.state, [], _list_stated(form, definition)))
             continue
         if moment := decisions.find_reassignment(step, _list_addressed(form, definition)):
             reissued_on[key] = localdate(moment.at)

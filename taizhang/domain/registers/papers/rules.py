@@ -40,8 +40,8 @@ class PaperRules:
     A method that takes `states` is called once for all entries of a download, so that they can share queries.
     """
 
-    # If true, the procedure refuses to correct what was decided, so documents print the present values. A paper then
-    # notes only the corrections of its own step, below its signature.
+    # If true, the procedure refuses to correct what was decided, so documents print the present values. They note no
+    # corrections, which only the entry's page shows.
     prints_present_values = False
 
     def choose_papers(self, state: EntryState, reached: list[PaperDefinition]) -> list[PaperDefinition]:

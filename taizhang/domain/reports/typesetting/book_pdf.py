@@ -53,6 +53,7 @@ def leaflet_to_pdf(leaflet: Leaflet, made_on: date) -> bytes:
         "title": leaflet.title,
         "subtitle": leaflet.subtitle,
         "body": [_describe(block) for block in leaflet.blocks],
+        "kept_from": leaflet.kept_from,
         "signatures": leaflet.signatures,
     }
     return _compile("leaflet.typ", data, made_on)

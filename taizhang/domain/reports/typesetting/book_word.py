@@ -48,6 +48,8 @@ def leaflet_to_docx(leaflet: Leaflet) -> bytes:
             _add_line(word, block.text, Style.LEAFLET_HEADING)
         else:
             _add_block(word, block, position)
+        if position >= leaflet.kept_from:
+            word.paragraphs[-1].paragraph_format.keep_with_next = True
     for line in leaflet.signatures:
         _add_line(word, line, Style.SIGNATURE).paragraph_format.keep_with_next = True
     return _save(word)

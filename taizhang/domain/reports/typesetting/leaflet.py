@@ -20,6 +20,7 @@ CELL_PADDING = 6  # Left and right together.
 ROW_PADDING = 3  # Above and below together.
 RAGGED = 1.5  # The characters that a line loses on average, because names and punctuation are kept together.
 LINE = int(TEXT_WIDTH / layout.BODY - RAGGED)  # The characters in a line of text.
+KEPT_BLOCKS = 3  # The last blocks that go to a further page together with the signatures.
 
 type LeafletBlock = Heading | Text | Grid
 
@@ -32,6 +33,11 @@ class Leaflet:
     subtitle: str
     blocks: tuple[LeafletBlock, ...]
     signatures: tuple[str, ...] = ()
+
+    @property
+    def kept_from(self) -> int:
+        """The position of the first block that stays with the signatures, so that nobody signs an empty page."""
+        return max(len(self.blocks) - KEPT_BLOCKS, 0) if self.signatures else len(self.blocks)
 
     @property
     def fits(self) -> bool:

@@ -18,7 +18,7 @@
   par(text(font: face("kaiti"), size: size("small"), book.subtitle))
 })
 #let draw-note(words) = { set text(font: face("kaiti"), size: size("small")); par(words) }
-#for one in book.body {
+#let draw(one) = {
   if one.kind == "heading" {
     heading(level: one.level, one.text)
   } else if one.kind == "text" {
@@ -29,6 +29,8 @@
     draw-grid(one)
   }
 }
-#if sys.inputs.stand-ins != "" { draw-note(sys.inputs.stand-ins) }
-// The signatures stay together on one page.
+#for one in book.body.slice(0, book.kept_from) { draw(one) }
+// The signatures stay together on one page, with the end of the text.
+#for one in book.body.slice(book.kept_from) { block(width: 100%, sticky: true, draw(one)) }
+#if sys.inputs.stand-ins != "" { block(sticky: true, draw-note(sys.inputs.stand-ins)) }
 #for line in book.signatures { block(above: leading + size("above_signature"), sticky: true, line) }

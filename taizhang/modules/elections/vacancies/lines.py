@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet, Subquery
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -33,14 +33,21 @@ class TenureRow(Tenure):
     is_by_election: bool | None
 
 
+@dataclass(frozen=True, slots=True)
+class TenureBelow(AreaTenure):
+    """A committee post below an office, and whether its organisation has an election under way."""
+
+    is_electing: bool
+
+
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Add the vacancy of the user's own committee to the later work, and tell an office of those below it."""
+    """Add the vacancy of the user's own committee to the later work, and those below an office to its to-do list."""
     if desk.may(WRITE) and _can_show(request, desk.place):
         rows = prepare(_select_rows, desk.place.organization_id)
         yield Lookup(rows, TenureRow, partial(_describe_own, desk.place, request.on))
     if desk.may(REVIEW) and desk.view is not DeskView.OWN and request.on == request.today:
         below = prepare(_select_below, desk.place.path, request.on)
-        yield Lookup(below, AreaTenure, partial(_describe_below, request.on))
+        yield Lookup(below, TenureBelow, partial(_describe_below, desk.view is DeskView.DISTRICT, request.on))
 
 
 def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:
@@ -71,14 +78,27 @@ def _select_rows(organization_id: UUID) -> QuerySet[Any, Any]:
 
 
 def _select_below(path: str, on: date) -> QuerySet[Any, Any]:
-    return select_area_tenures(Placement.objects.on(on).under(path), on)
+    elections = Election.objects.under_way().filter(organization=OuterRef("organization"))
+    tenures = select_area_tenures(Placement.objects.on(on).under(path), on)
+    rows: QuerySet[Any, Any] = tenures.annotate(is_electing=Exists(elections))
+    return rows
 
 
-def _describe_below(on: date, rows: list[AreaTenure]) -> Iterator[ToDo]:
-    if number := len(count_vacancies(rows, on)):
-        title = gettext("Organisations with a vacancy on the committee: {number}").format(number=number)
-        url = reverse("elections:terms", query={"state": "vacant"})
-        yield ToDo(title, gettext("Fill the vacancy promptly"), url, "people", section=Section.NEWS)
+def _describe_below(is_district: bool, on: date, rows: list[TenureBelow]) -> Iterator[ToDo]:
+    """Yield an office's line on its vacancies, which waits for others once each of them has an election under way.
+
+    For the district it is later work, because the streets and units see to their own branches.
+    """
+    vacant = count_vacancies(rows, on)
+    if not vacant:
+        return
+    title = gettext("Organisations with a vacancy on the committee: {number}").format(number=len(vacant))
+    url = reverse("elections:terms", query={"state": "vacant"})
+    if vacant.keys() <= {row.organization_id for row in rows if row.is_electing}:
+        yield ToDo(title, gettext("Each has an election under way."), url, "people", section=Section.OTHERS)
+    else:
+        action = gettext("See who they are")
+        yield ToDo(title, gettext("Fill the vacancy promptly"), url, "people", action, can_wait=is_district)
 
 
 def _describe_own(place: Placement, on: date, rows: list[TenureRow]) -> Iterator[ToDo]:

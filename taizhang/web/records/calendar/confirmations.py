@@ -31,7 +31,7 @@ def list_confirmations(plan: GatheringPlan, pack: PackFile | None) -> Iterator[C
     codes = plan.institutions if len(plan.institutions) > 1 else ()
     unlisted = [rule for rule in pack.requirements_in_form_order if rule.code in codes] if pack else []
     for item in plan.agenda:
-        rule = next((rule for rule in unlisted if _stands_for(item, rule)), None)
+        rule = next((rule for rule in unlisted if stands_for(item, rule)), None)
         if rule is None:
             yield Confirmation(item, topic=item)
             continue
@@ -42,7 +42,7 @@ def list_confirmations(plan: GatheringPlan, pack: PackFile | None) -> Iterator[C
         yield Confirmation(name_kinds([rule.code], pack), gettext("Type of activity"), kind=rule.code)
 
 
-def _stands_for(item: str, rule: RequirementRule) -> bool:
+def stands_for(item: str, rule: RequirementRule) -> bool:
     """Check whether an agenda item is the gathering of `rule` itself, as opposed to business that mentions it."""
     names = (rule.short.zh.casefold(), rule.short.en.casefold())
     if rule.asks == BIRTHDAYS:

@@ -275,7 +275,9 @@ exempt:
     writes: registers.Entry
     because: It is the bulk form of remove_entry, which has a case.
   registers.undo_step:
-    writes: duties.Duty orgs.Group orgs.Membership orgs.Organization orgs.Placement orgs.Post
+    writes: >-
+      duties.Duty duties.DutySubmission duties.Explanation duties.Fulfilment duties.Waiver orgs.Group orgs.Membership
+      orgs.Organization orgs.Placement orgs.Post records.Claim
     because: It undoes the requested change of a branch, which is refused if its day is in a locked period.
   registers.replace_sealed_names:
     writes: duties.Duty duties.Waiver reviews.Submission

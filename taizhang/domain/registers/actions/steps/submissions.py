@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import chain
 from typing import Any
 
 from taizhang.core.actions import action
@@ -118,7 +119,8 @@ def _save_values(entry: Entry, steps: Sequence[StepInput], values: Mapping[str, 
     change_entries(changes={entry.pk: changes}, by=by)
     saved = copy(entry)
     saved.values = apply_changes(entry.values, changes)
-    report_doubts(find_entry_doubts(saved, entry.values, by.on))
+    of_procedure = find_part(definition, EntryRules).find_doubts(saved, entry.values, by.on)
+    report_doubts(chain(find_entry_doubts(saved, entry.values, by.on), of_procedure))
 
 
 def _read_entry(definition: RegisterDefinition, entry: EntryInput, days: Mapping[str, date], by: Actor) -> EntryInput:

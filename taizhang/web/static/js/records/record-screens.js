@@ -77,6 +77,7 @@ class Screens {
     this.page.addEventListener("click", (event) => this.followLink(event));
     form.addEventListener("click", ({ target }) => {
       if (target.dataset.removeKind) this.removeKind(target.dataset.removeKind);
+      if (target.dataset.removeTopic) this.removeTopic(target.dataset.removeTopic);
     });
     form.addEventListener("keydown", (event) => {
       if (event.key !== "Enter" || event.isComposing || event.defaultPrevented) return;
@@ -147,6 +148,19 @@ class Screens {
     this.preview.forgetNotes(this.form.querySelector("[data-part=roll]"));
     await this.waitForPreview();
     if (this.rollKey === shortenedRoll) this.seenRoll = shortenedRoll; // The roll has only lost a list of names.
+    this.resume();
+  }
+
+  async removeTopic(topic) {
+    const { topics } = this.form.elements;
+    topics.value = topics.value.split("\n").filter((line) => line.trim() !== topic).join("\n");
+    topics.dispatchEvent(new Event("input", { bubbles: true }));
+    await this.waitForPreview();
+    this.resume();
+  }
+
+  // The button that had the focus has gone with its note.
+  resume() {
     showAnswers(this.form);
     (this.screen === "answers" ? this.submit : this.next).focus({ preventScroll: true });
   }
