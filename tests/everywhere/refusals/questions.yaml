@@ -20,6 +20,7 @@ doubts:
     registers.past-check: import_preview
     registers.reception-differs: register_step
     registers.reopens: register_entry_change
+    registers.reply-number: register_step
     registers.roster-day: register_step
     registers.unusual: register_step
     registers.unusual-order: register_step
