@@ -13,7 +13,13 @@ from taizhang.kernel.text.money import format_yuan
 from taizhang.modules.dues.actions.records import find_emptied_approvals, find_stale_records, update_records
 from taizhang.modules.dues.calculation.balances import PURPOSES
 from taizhang.modules.dues.models import CashEntry, Payment, Remittance
-from taizhang.modules.dues.overdrafts import Overdraft, find_overdrafts, find_uncovered_refunds, match_accounts
+from taizhang.modules.dues.overdrafts import (
+    Overdraft,
+    find_overdrafts,
+    find_uncovered_debts,
+    find_uncovered_refunds,
+    match_accounts,
+)
 
 
 def _select_withdrawn(keys: set[str]) -> QuerySet[Payment]:
@@ -36,6 +42,10 @@ def _match_senders(keys: set[str]) -> Q:
 
 def _match_receivers(keys: set[str]) -> Q:
     return match_accounts(Remittance.objects.filter(pk__in=keys).values_list("receiver", "sent_on"))
+
+
+def _match_return_receivers(keys: set[str]) -> Q:
+    return match_accounts(Remittance.objects.filter(pk__in=keys, is_return=True).values_list("receiver", "sent_on"))
 
 
 def _match_keepers(keys: set[str]) -> Q:
@@ -120,6 +130,25 @@ declare(
         fault=N_("The balance of dues is negative. Have the payments and remittances checked."),
         address=_link_outgoings,
         label=_describe_overdraft,
+    )
+)
+# Nothing is undone from which an expense or a return was paid, if money that is owed upward would take its place.
+# Earlier releases allowed returns of such money, so stored data is not searched, and remitting is never held up.
+declare(
+    Dependant(
+        code="dues.owed-upward",
+        bases=[
+            Basis(Remittance, _match_return_receivers, verbs=["dues.reopen"]),
+            Basis(CashEntry, _match_keepers),
+        ],
+        find=find_uncovered_debts,
+        policy=Refuse(
+            N_("Dues that are still to be remitted would be spent or returned: {rows}."),
+            N_("First withdraw the expense or the return, or record the money from which it was paid."),
+        ),
+        address=_link_outgoings,
+        label=_describe_overdraft,
+        finds_only_faults=False,
     )
 )
 declare(

@@ -1,4 +1,4 @@
-"""Warn about dues amounts that are far from a member's usual ones, and ask before a whole roll is withdrawn.
+"""Warn about dues that are unusual or entered twice, and ask before an undoing that has wider consequences.
 
 No message quotes a member's amount, because that would reveal an income.
 """
@@ -7,19 +7,22 @@ from collections.abc import Iterable, Iterator
 from datetime import date
 from decimal import Decimal
 
-from django.db.models import Count, Max, Q, Sum
+from django.db.models import Count, Max, Sum
 from django.utils.timezone import localdate
 
 from taizhang.core.safeguards.doubts import Doubt
 from taizhang.kernel.errors import N_
 from taizhang.kernel.text.money import format_yuan
+from taizhang.modules.dues.accounts import load_affected_totals
 from taizhang.modules.dues.calculation.amounts import ZERO
+from taizhang.modules.dues.calculation.balances import Balance
 from taizhang.modules.dues.calculation.bands import Band
 from taizhang.modules.dues.calculation.ledger import MonthlyAssessment, Receipt
 from taizhang.modules.dues.calculation.months import Month, as_period
 from taizhang.modules.dues.calculation.sheets import SheetPayment
+from taizhang.modules.dues.corrections import is_same_entry
 from taizhang.modules.dues.members import Member
-from taizhang.modules.dues.models import CashEntry, Collection, Payment
+from taizhang.modules.dues.models import CashEntry, Collection, Payment, Remittance, State
 
 UNLIKE = 3  # Retiring may halve an income, whereas a quarter's amount or a slip of a digit is at least this factor.
 HIGH_INCOME = 30_000  # In yuan a month.
@@ -121,18 +124,50 @@ def find_gift_doubts(member: Member, amount: Decimal, on: date) -> Iterator[Doub
         )
 
 
-def find_expense_doubts(expense: CashEntry) -> Iterator[Doubt]:
-    """Yield a warning if an unsaved expense equals a recorded one, as when two colleagues enter the same voucher."""
-    same = {name: getattr(expense, name) for name in ("organization_id", "kind", "amount", "dated_on", "voucher")}
-    others = CashEntry.objects.active().filter(**same)
-    if expense.recipient_id:
-        others = others.filter(Q(recipient=None) | Q(recipient=expense.recipient_id))
-    if others.exists():
+def find_cash_doubts(cash_entry: CashEntry) -> Iterator[Doubt]:
+    """Yield a warning if an unsaved expense or payment of interest seems to be recorded already."""
+    others = CashEntry.objects.active().filter(organization=cash_entry.organization_id).order_by("-dated_on", "-id")
+    if other := next((other for other in others if is_same_entry(other, cash_entry)), None):
+        of_expense = N_("The voucher {voucher} is already recorded, with {amount} yuan on {day}.")
+        of_interest = N_("Interest of {amount} yuan is already recorded for {day}.")
         yield Doubt(
-            N_("An expense of {amount} yuan is already recorded with this day, purpose and voucher."),
-            N_("Save it only if it is a further one."),
+            of_expense if other.voucher else of_interest,
+            N_("Save it only if it is a further one. To correct the recorded one, withdraw it first."),
             code="dues.repeated-expense",
-            amount=format_yuan(expense.amount),
+            voucher=other.voucher,
+            amount=format_yuan(other.amount),
+            day=other.dated_on,
+        )
+
+
+def find_opening_doubts(before: Balance, after: Balance) -> Iterator[Doubt]:
+    """Yield a warning if an opening balance lowers what is still to be passed up."""
+    if max(after.to_pass_on, ZERO) < before.to_pass_on:
+        yield Doubt(
+            N_("With this opening balance, the dues still to remit fall from {before} to {after} yuan."),
+            N_("The opening balance includes dues that were not yet remitted. Check the amount and the day."),
+            code="dues.opening-below-debt",
+            before=format_yuan(before.to_pass_on),
+            after=format_yuan(after.to_pass_on),
+        )
+
+
+def find_undoing_doubts(remittance: Remittance) -> Iterator[Doubt]:
+    """Yield the question whether the receipt of a remittance is to be undone although its money was passed on."""
+    if remittance.is_return or remittance.state != State.ACCEPTED or remittance.receiver_id is None:
+        return
+    totals = load_affected_totals(remittance.receiver_id, remittance.decided_on or remittance.sent_on)
+    passed_on = remittance.amount - max(min(total.unremitted for total in totals), ZERO)
+    if passed_on > 0:
+        yield Doubt(
+            N_("Of these {amount} yuan, {passed_on} yuan have already been passed on."),
+            N_(
+                "If you undo the receipt, that remittance stays, and counts towards later receipts. If it was a "
+                "mistake too, withdraw it first."
+            ),
+            code="dues.passed-on",
+            amount=format_yuan(remittance.amount),
+            passed_on=format_yuan(passed_on),
         )
 
 

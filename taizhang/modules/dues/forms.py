@@ -19,6 +19,7 @@ from taizhang.modules.dues.calculation.balances import PURPOSES
 from taizhang.modules.dues.calculation.bands import PAYER_LABELS, Band
 from taizhang.modules.dues.calculation.months import list_months
 from taizhang.modules.dues.calculation.payers import Payer
+from taizhang.modules.dues.corrections import derive_correction_id
 from taizhang.modules.dues.entries import (
     SOURCE,
     AssessmentEntry,
@@ -304,9 +305,10 @@ class BandForm(forms.Form):
 
 
 def read_cash_entry(cash_entry: CashEntry) -> dict[str, Any]:
-    """Return the values of an expense or of interest, without the recipient, as a form's initial data."""
+    """Return the initial data of the form that corrects an expense or interest, without the recipient."""
     names = ("amount", "dated_on", "decided_on", "voucher")
-    return {"purpose": cash_entry.kind, **{name: getattr(cash_entry, name) for name in names}}
+    values = {name: getattr(cash_entry, name) for name in names}
+    return {"id": derive_correction_id(cash_entry), "purpose": cash_entry.kind, **values}
 
 
 def list_paid_through(year: int) -> list[tuple[str, str]]:

@@ -11,6 +11,7 @@ from django_stubs_ext import StrPromise
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.text.money import format_yuan
+from taizhang.modules.dues.calculation.balances import Balance
 from taizhang.modules.dues.calculation.bands import Band, Calculation
 from taizhang.modules.dues.calculation.months import as_period
 from taizhang.modules.dues.members import Member
@@ -139,3 +140,11 @@ def _describe_reversal(row: Withdrawable) -> str:
         own_day = row.booked_on or (row.paid_on if isinstance(row, Payment) else row.sent_on)
     wording = gettext("Its period was locked; it is reversed on %(day)s")
     return wording % {"day": format_day(day)} if own_day < day else ""
+
+
+def describe_spendable(balance: Balance) -> str:
+    """Say how much an organisation can spend or return, and why that is less than it holds."""
+    amounts = {"amount": format_yuan(balance.spendable), "owed": format_yuan(balance.to_pass_on)}
+    if balance.to_pass_on > 0:
+        return gettext("%(amount)s yuan are available. A further %(owed)s yuan are still to be remitted.") % amounts
+    return gettext("%(amount)s yuan are available.") % amounts

@@ -7,9 +7,12 @@ from itertools import chain
 from typing import Any
 from uuid import UUID
 
-from django.db.models import F, Q, QuerySet, Sum
+from django.db.models import DecimalField, Exists, F, Func, Max, OuterRef, Q, QuerySet, Subquery, Sum
 from django.db.models.functions import Coalesce, TruncYear
 
+from taizhang.core.models import AuditEntry
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
 from taizhang.modules.dues.calculation.amounts import ZERO
 from taizhang.modules.dues.calculation.balances import Balance
 from taizhang.modules.dues.calculation.cash import Movement, Opening, list_opening_movements, list_own_remittances
@@ -42,7 +45,8 @@ def load_movements(
 
     summed = movements.keys() - with_own_funds if by_year else set()
     for group, balance in chain(_sum_all(summed, on, True), _sum_all(movements.keys() - summed, on, False)):
-        movement = Movement(group["day"], group.get("own_day", group["day"]), balance, group.get("source_id"))
+        days = (group["day"], group.get("own_day", group["day"]))
+        movement = Movement(*days, balance, group.get("source_id"), reported=group.get("reported", ZERO))
         movements[group["owner"]] += _add_reversal(movement, group["reversed_on"])
 
     for key, own_openings in openings.items():
@@ -96,6 +100,8 @@ def _sum_sent(keys: Collection[UUID], on: date, by_year: bool) -> Iterator[Group
         central_out=Sum("central"),
         waiting=Sum("amount", filter=Q(decided_on=None) | Q(decided_on__gt=on), default=ZERO),
     )
+    if not by_year:
+        sums = sums.annotate(reported=Max(_select_reported(), default=ZERO))
     for row in sums:
         balance = Balance(
             passed_on=row["up"], returned=row["down"], central_out=row["central_out"], in_transit=row["waiting"]
@@ -103,14 +109,37 @@ def _sum_sent(keys: Collection[UUID], on: date, by_year: bool) -> Iterator[Group
         yield row, balance
 
 
+def _select_reported() -> Subquery:
+    """Build a subquery for `Movement.reported` of the outer remittance. No later action changes its result."""
+    moment = OuterRef("recorded_at")
+    is_earlier = Q(recorded_at__lt=moment) | Q(recorded_at=moment, pk__lt=OuterRef("pk"))
+    # A remittance stores only the day on which it was declined.
+    disputes = AuditEntry.objects.filter(subject_id=OuterRef("pk"), verb="dues.dispute", at__gte=OuterRef(moment))
+    # `rebook_remittance` leaves a withdrawn copy in a locked period.
+    same = {name: OuterRef(name) for name in ("organization", "recorded_at", "sent_on", "amount")}
+    originals = Remittance.objects.filter(pk__lt=OuterRef("pk"), **same)
+    rows = Remittance.objects.filter(
+        is_earlier,
+        Q(withdrawn_at=None) | Q(~Exists(originals), withdrawn_at__gte=moment),
+        ~Q(state=State.DECLINED) | Exists(disputes),
+        receiver=OuterRef("organization"),
+        is_return=False,
+        sent_on__lte=OuterRef("sent_on"),
+    )
+    return Subquery(rows.order_by().values(total=Func("amount", function="SUM", output_field=DecimalField())))
+
+
 def _sum_received(keys: Collection[UUID], on: date, by_year: bool) -> Iterator[Group]:
     rows = Remittance.objects.in_books(F("decided_on")).filter(
         receiver__in=keys, state=State.ACCEPTED, decided_on__lte=on
     )
+    districts = Placement.objects.filter(kind=Kind.DISTRICT).values("organization")
     sums = _group(rows, by_year, owner="receiver", dated="sent_on").annotate(
         up=Sum("amount", filter=Q(is_return=False), default=ZERO),
         down=Sum("amount", filter=Q(is_return=True), default=ZERO),
         central_in=Sum("central"),
+        retained=Sum(F("amount") - F("central"), filter=Q(receiver__in=districts), default=ZERO),
     )
     for row in sums:
-        yield row, Balance(received=row["up"], refunded=row["down"], central_in=row["central_in"])
+        parts = {"central_in": row["central_in"], "retained": row["retained"]}
+        yield row, Balance(received=row["up"], refunded=row["down"], **parts)

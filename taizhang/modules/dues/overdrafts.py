@@ -1,16 +1,17 @@
-"""Find money that was paid out although it was never received, or although its receipt was withdrawn."""
+"""Find money that was paid out although it was never received, its receipt was withdrawn, or it was owed upward."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
+from operator import attrgetter
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Value
+from django.db.models import Q, QuerySet, Value
 
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.domain.orgs.names import REVIEWING, name_organization
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.names import name_organization
 from taizhang.modules.dues.accounts import find_first_open_day
 from taizhang.modules.dues.actions.checks import lock_accounts
 from taizhang.modules.dues.calculation.balances import Balance
@@ -18,6 +19,8 @@ from taizhang.modules.dues.calculation.cash import Movement, list_daily_totals
 from taizhang.modules.dues.members import Member, load_members
 from taizhang.modules.dues.models import Payment
 from taizhang.modules.dues.movements import load_movements
+
+Measure = Callable[[Balance], Decimal]  # Returns what is missing in an account.
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +35,7 @@ class Shortfall:
 
 @dataclass(frozen=True, slots=True)
 class Overdraft:
-    """An organisation whose balance of dues is negative on some day."""
+    """An organisation whose balance of dues is too low on some day."""
 
     pk: UUID
     code: str
@@ -57,18 +60,27 @@ def match_accounts(changes: Iterable[tuple[UUID | None, date]]) -> Q:
 
 
 def find_overdrafts(among: Q) -> list[Overdraft]:
-    """Find the organisations whose balance is negative at the end of any day that is not locked.
+    """Find the organisations whose balance is negative at the end of any day that is not locked."""
+    return _find_short_accounts(among, attrgetter("overdrawn"))
 
-    `among` may refer to `overdrawn_until`, the last such day. What an earlier release left negative then does not
+
+def find_uncovered_debts(among: Q) -> list[Overdraft]:
+    """Find the organisations that hold less than they owe upward at the end of any day that is not locked."""
+    return _find_short_accounts(among, attrgetter("uncovered"))
+
+
+def _find_short_accounts(among: Q, measure: Measure) -> list[Overdraft]:
+    """Find the organisations in which `measure` finds money missing on a day that is not locked.
+
+    `among` may refer to `overdrawn_until`, the last such day. What an earlier release left missing then does not
     stand in the way of later entries.
     """
-    is_committee = Exists(Placement.objects.filter(organization=OuterRef("pk"), kind__in=REVIEWING))
-    organizations = list(_select(among, date.max).annotate(is_committee=is_committee).order_by("code"))
+    organizations = list(_select(among, date.max).order_by("code"))
     movements = load_movements([organization.pk for organization in organizations])
     overdrafts = []
     for organization in organizations:
         key = organization.pk
-        shortfall = _find_last_shortfall(movements[key], is_committee=organization.is_committee)
+        shortfall = _find_last_shortfall(movements[key], measure)
         if shortfall is None or shortfall.last_day < find_first_open_day(key, date.max):
             continue
         if _select(among, shortfall.last_day).filter(pk=key).exists():
@@ -92,11 +104,11 @@ def _select(among: Q, overdrawn_until: date) -> QuerySet[Organization]:
     return Organization.objects.alias(overdrawn_until=Value(overdrawn_until)).filter(among)
 
 
-def _find_last_shortfall(movements: Iterable[Movement], *, is_committee: bool) -> Shortfall | None:
+def _find_last_shortfall(movements: Iterable[Movement], measure: Measure) -> Shortfall | None:
     shortfall = None
     is_open = False
     for day, total in list_daily_totals(movements):
-        shortage = total.find_shortage(is_committee=is_committee)
+        shortage = measure(total)
         if shortage and not is_open:
             shortfall = Shortfall(day, date.max, total, shortage)
         elif shortfall and shortage:

@@ -30,7 +30,9 @@ doubts:
     dues.large-payment: No endpoint takes a voluntary payment.
     dues.listed-twice: Only the page imports a sheet of dues.
     dues.no-relief: Only the page imports a sheet of dues.
+    dues.opening-below-debt: No endpoint enters an opening balance.
     dues.other-branch: Only the page imports a sheet of dues.
+    dues.passed-on: No endpoint undoes the receipt of a remittance.
     dues.repeated-expense: No endpoint records an expense.
     dues.repeated-payment: Only the page imports a sheet of dues.
     dues.unlike-payment: Only the page imports a sheet of dues.

@@ -23,6 +23,7 @@ from taizhang.modules.dues.calculation.sheets import read_dues
 from taizhang.modules.dues.entries import (
     AssessmentEntry,
     ExpenseEntry,
+    InterestEntry,
     OpeningEntry,
     PaymentEntry,
     RefundEntry,
@@ -133,6 +134,12 @@ def open_account(keeper: Organization, amount: int | str, day: date = TODAY, by:
     """Enter an opening balance."""
     entry = OpeningEntry(organization_id=keeper.pk, amount=Decimal(amount), dated_on=day, **values)
     return cash.enter_opening_balance(entry=entry, by=by)
+
+
+def earn(keeper: Organization, amount: int | str, day: date = TODAY) -> CashEntry:
+    """Record interest, which is a committee's own money."""
+    entry = InterestEntry(organization_id=keeper.pk, amount=Decimal(amount), dated_on=day)
+    return cash.record_interest(entry=entry, by=BY)
 
 
 def merge_first_branch(town: Cast) -> None:

@@ -12,7 +12,7 @@ from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.lookups import find_last_day
 from taizhang.modules.dues.models import Collection
 from taizhang.modules.dues.papers.statements import compose_statement, list_items
-from tests.modules.dues.steps import BY, TODAY, confirm, decline, give, load_total, may, merge_first_branch, send
+from tests.modules.dues.steps import BY, TODAY, confirm, decline, earn, give, load_total, may, merge_first_branch, send
 
 OLD_YEAR = date(2017, 12, 31)
 NEW_YEAR = date(2018, 1, 1)
@@ -112,12 +112,13 @@ def test_the_lines_of_a_statement_add_up_to_its_balance(town):
     give(town.member.person, 100, OLD_YEAR)
     give(town.member.person, 20)
     confirm(send(town.first, 70))
+    earn(town.street, 9)
     confirm(send(town.street, 4, to=town.first))
     branch, street = (list_items(placement(row, TODAY), load_account(row)) for row in (town.first, town.street))
     # Brought forward, monthly, voluntary, returned from above, passed on, held.
     assert [item.amount for item in branch] == [100, 0, 20, 4, 70, 54]
-    # Brought forward, received, passed on, returned to those below, spent, held.
-    assert [item.amount for item in street] == [0, 70, 0, 4, 0, 66]
+    # Brought forward, received, interest, passed on, returned to those below, spent, held.
+    assert [item.amount for item in street] == [0, 70, 9, 0, 4, 0, 75]
 
     # The second branch has recorded nothing, which is not the same as having collected nothing.
     assert {item.amount for item in list_items(placement(town.second, TODAY), load_account(town.second))} == {None}

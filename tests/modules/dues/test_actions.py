@@ -21,6 +21,7 @@ from taizhang.modules.dues.calculation.payers import Payer
 from taizhang.modules.dues.entries import AssessmentEntry, PaymentEntry, ReliefEntry, RemittanceEntry, RollEntry
 from taizhang.modules.dues.members import load_member
 from taizhang.modules.dues.models import Payment, Relief, Remittance
+from tests.modules.dues.steps import earn
 from tests.support.factories.modules import dues
 from tests.support.scenarios.district import actor, gathering
 
@@ -145,6 +146,7 @@ def test_a_large_gift_goes_up_whole_and_returned_money_stays(town):
     assert (sent.receiver, sent.central) == (town.street, 1000)
     assert refused(send, organization=town.street, amount="1", by=street) == "more-than-held"
     remittances.decide_remittance(remittance=sent, accept=True, by=street)
+    earn(town.street, "999.99", by.on)
     assert refused(send, organization=town.street, amount="1000", by=street, to=town.first.pk) == "more-than-held"
     assert refused(send, organization=town.street, amount="1", by=street, to=town.unit_branch.pk) == "receiver"
     remittances.decide_remittance(remittance=send(town.street, "999.99", street, town.first.pk), accept=True, by=by)

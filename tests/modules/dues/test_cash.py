@@ -1,20 +1,21 @@
 """Expenses and the opening balance: no day is overdrawn, and only the keeper learns who received a grant."""
 
 import re
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
 
 import pytest
 from django.db.models import Q
+from django.urls import reverse
 
-from taizhang.core.safeguards.doubts import listen_for_doubts
+from taizhang.core.safeguards.doubts import Doubt, listen_for_doubts
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
-from taizhang.modules.dues.accounts import load_accounts
+from taizhang.modules.dues.accounts import find_opening, load_accounts
 from taizhang.modules.dues.actions import cash, payments, remittances
-from taizhang.modules.dues.entries import InterestEntry
+from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.models import CashEntry, Payment
 from taizhang.modules.dues.overdrafts import find_overdrafts
 from taizhang.modules.dues.queries import find_left_over
@@ -26,6 +27,8 @@ from tests.modules.dues.steps import (
     acting_on,
     build_expense,
     confirm,
+    decline,
+    earn,
     find_refusal,
     give,
     import_sheet,
@@ -51,6 +54,13 @@ def withdraw(cash_entry: CashEntry) -> None:
     cash.withdraw_cash_entry(cash_entry=cash_entry, by=BY)
 
 
+def list_doubts(act, *arguments, **values) -> list[Doubt]:
+    doubts = []
+    with listen_for_doubts(doubts.extend):
+        act(*arguments, **values)
+    return doubts
+
+
 def test_a_backdated_outgoing_must_fit_every_later_day(town):
     open_account(town.street, 100, may(1))
     spend(town.street, 70, may(10))
@@ -65,10 +75,10 @@ def test_a_backdated_outgoing_must_fit_every_later_day(town):
 
 def test_nothing_that_an_expense_was_paid_from_is_undone_although_later_money_would_cover_it(town):
     opening = open_account(town.street, 100, may(1))
-    interest = InterestEntry(organization_id=town.street.pk, amount=Decimal(1), dated_on=may(2))
-    earned = cash.record_interest(entry=interest, by=BY)
+    earned = earn(town.street, 1, may(2))
     received = receive(town, 50, may(3))
-    expense = spend(town.street, 151, may(4))
+    expense = spend(town.street, 101, may(4))
+    send(town.street, 50, may(4))
     receive(town, 900, may(5))
     with pytest.raises(Refused, match=r"100\.00.*/expenses/"):
         withdraw(opening)
@@ -78,7 +88,7 @@ def test_nothing_that_an_expense_was_paid_from_is_undone_although_later_money_wo
         assert find_refusal(open_account, town.street, amount, day, replaces_id=opening.pk) == "overdrawn"
     withdraw(expense)
     withdraw(opening)
-    assert load_total(town.street).held == 951
+    assert load_total(town.street).held == 901
 
 
 def test_a_payment_or_an_import_is_not_withdrawn_if_a_day_in_between_would_be_negative(town):
@@ -92,10 +102,10 @@ def test_a_payment_or_an_import_is_not_withdrawn_if_a_day_in_between_would_be_ne
 
 def test_an_expense_and_the_undoing_of_its_receipt_at_once_do_not_both_succeed(own_database):
     street = orgs.street()
-    member = orgs.person(orgs.branch(street))
+    district = placement(street, TODAY).parent
     for amount in range(101, 105):
-        collection = give(member, amount)
-        received = confirm(send(collection.organization, amount))
+        earn(district, amount)
+        received = confirm(send(district, amount, to=street))
         undoing = partial(remittances.reopen_remittance, remittance=received, by=BY)
         ends = at_once(undoing, partial(spend, street, amount))
         assert ends in (["done", "dues.more-than-held"], ["done", "dues.overdrawn"])
@@ -114,13 +124,16 @@ def test_a_day_that_an_earlier_release_left_negative_does_not_stop_later_entries
 def test_a_branch_spends_only_what_was_returned_and_nobody_the_share_of_the_central_committee(town):
     receive(town, 1000, may(1))
     receive(town, 60, may(1))
-    assert find_refusal(spend, town.street, "60.01") == "more-than-held"
+    confirm(send(town.street, 1060))
+    assert find_refusal(spend, town.district, "60.01") == "more-than-held"
+    confirm(send(town.district, 60, to=town.street))
+    assert (load_total(town.district).held, load_total(town.district).to_pass_on) == (1000, 1000)
     give(town.member.person, 200)
     returned = confirm(send(town.street, 40, to=town.first))
     assert find_refusal(spend, town.first, "40.01") == "more-than-held"
     spend(town.first, 30)
     assert (load_total(town.first).held, load_total(town.first).to_pass_on) == (210, 200)
-    assert find_refusal(remittances.reopen_remittance, remittance=returned, by=BY) == "overdrawn"
+    assert find_refusal(remittances.reopen_remittance, remittance=returned, by=BY) == "owed-upward"
     assert find_refusal(open_account, town.first, 10) == "no-committee"
 
 
@@ -132,10 +145,87 @@ def test_an_expense_needs_a_purpose_a_meeting_and_a_voucher_and_is_stored_once(t
     assert find_refusal(spend, town.street, 5, recipient_id=town.member.person_id) == "no-grant"
     entry = build_expense(town.street, 5)
     assert cash.spend_dues(entry=entry, by=BY) == cash.spend_dues(entry=entry, by=BY)
-    doubts = []
-    with listen_for_doubts(doubts.extend):
-        spend(town.street, 5)
-    assert [doubt.code for doubt in doubts] == ["dues.repeated-expense"]
+
+
+def test_money_that_is_owed_upward_is_neither_spent_nor_returned(town, settings):
+    settings.TODAY = TODAY
+    open_account(town.street, 500, may(1))
+    receive(town, 200, may(2))
+    office = browser_of(town.street_officer)
+    for page in ("spending", "returning"):
+        assert "可用500.00元，另有200.00元待上缴" in office.get(reverse(f"dues:{page}", args=[town.street.code])).text
+    with pytest.raises(Refused, match=r"500\.00"):
+        spend(town.street, "500.01")
+    assert find_refusal(send, town.street, "500.01", to=town.first) == "more-than-held"
+    declined = decline(send(town.street, 100, to=town.first))
+    spend(town.street, 500)
+    assert find_refusal(remittances.reopen_remittance, remittance=declined, by=BY) == "more-than-held"
+    assert find_refusal(send, town.street, 1, may(1)) == "more-than-held"
+    assert (load_total(town.street).held, load_total(town.street).to_pass_on) == (200, 200)
+
+
+def test_no_correction_or_undoing_makes_owed_money_pay_for_an_outgoing(town):
+    receive(town, 900, may(2))
+    opening = open_account(town.street, 100, may(1))
+    earned = earn(town.street, 5, may(2))
+    earn(town.district, 30)
+    returned = confirm(send(town.district, 30, to=town.street))
+    spend(town.street, 35)
+    send(town.street, 100, to=town.first)
+    assert [find_refusal(withdraw, entry) for entry in (opening, earned)] == ["owed-upward"] * 2
+    assert find_refusal(open_account, town.street, 99, may(1), replaces_id=opening.pk) == "owed-upward"
+    assert find_refusal(remittances.reopen_remittance, remittance=returned, by=BY) == "owed-upward"
+    assert load_total(town.street).to_pass_on == 900
+
+
+def test_a_return_of_an_earlier_release_holds_up_no_remittance(town):
+    receive(town, 300, MARCH)
+    store_remittance(town.street, town.first, APRIL, is_return=True)
+    confirm(send(town.street, 200))
+    assert confirm(send(town.district, 40, to=town.street)).amount == 40
+
+
+def test_an_opening_balance_below_what_is_owed_is_questioned_and_later_money_is_spendable(town):
+    receive(town, 900, MARCH)
+    (doubt,) = list_doubts(open_account, town.street, 300, APRIL)
+    assert (doubt.values["before"], doubt.values["after"]) == ("900.00", "300.00")
+    confirm(send(town.street, 300))
+    confirm(send(town.district, 50, to=town.street))
+    total = load_total(town.street)
+    assert (total.to_pass_on, total.remittable, total.spendable) == (0, 0, 50)
+    assert list_doubts(open_account, town.street, 1000, APRIL, replaces_id=find_opening(town.street.pk).pk) == []
+    assert load_total(town.street).to_pass_on == 600
+
+
+def test_a_voucher_or_a_day_of_interest_that_is_recorded_already_is_questioned(town):
+    earn(town.street, 100, may(1))
+    earn(town.unit, 100, may(1))
+    withdraw(spend(town.street, 5, voucher="记-1"))
+    assert list_doubts(spend, town.street, 6, voucher="记-1") == list_doubts(spend, town.unit, 6, voucher="记-1") == []
+    (doubt,) = list_doubts(spend, town.street, 7, may(2), purpose="materials", voucher="记－ 1")
+    assert (doubt.values["amount"], doubt.values["day"]) == ("6.00", TODAY)
+    assert [len(list_doubts(earn, town.street, 3, may(day))) for day in (1, 2)] == [1, 0]
+
+
+def test_a_withdrawn_expense_is_corrected_only_once(town, settings):
+    settings.TODAY = TODAY
+    open_account(town.street, 900, JANUARY)
+    mistaken, retyped = spend(town.street, 50), spend(town.street, 60)
+    withdraw(mistaken)
+    withdraw(retyped)
+    office = browser_of(town.street_officer)
+    listed = f"/dues/accounts/{town.street.code}/expenses/"
+    again = f"{listed}new/?again={mistaken.pk}"
+    first, second = (
+        re.search(r'<input(?=[^>]*name="id")[^>]*value="([^"]+)', office.get(again).text)[1] for _tab in range(2)
+    )
+    typed = {"purpose": "training", "dated_on": TODAY, "decided_on": TODAY}
+    assert office.post(again, {"id": first, "amount": 5, "voucher": "记-5", **typed}).status_code == 303
+    assert office.post(again, {"id": second, "amount": 6, "voucher": "记-6", **typed}).status_code != 303
+    spend(town.street, 66, voucher=retyped.voucher)
+    page = office.get(listed).text
+    assert ("?again=" in page, page.count("已重新登记"), load_total(town.street).spent) == (False, 2, 71)
+    assert "已重新登记" in office.get(again).text
 
 
 def test_the_opening_balance_is_entered_once_and_corrected_in_one_step(town):
@@ -153,8 +243,7 @@ def test_what_is_remitted_from_own_funds_does_not_count_towards_later_receipts(t
     if source == "opening":
         open_account(town.street, 500, may(1))
     else:
-        entry = InterestEntry(organization_id=town.street.pk, amount=Decimal(500), dated_on=may(1))
-        cash.record_interest(entry=entry, by=BY)
+        earn(town.street, 500, may(1))
     receive(town, 40, may(2))
     send(town.street, 340, may(2))
     receive(town, 100, may(3))
@@ -170,9 +259,55 @@ def test_a_receipt_that_is_undone_and_confirmed_again_is_not_due_twice(town, is_
     if is_locked:
         store_lock(town.district, "2018-Q1", date(2018, 4, 10))
     remittances.reopen_remittance(remittance=received, by=BY)
-    assert load_total(town.street).to_pass_on == 0
+    assert load_total(town.street).to_pass_on == -100
     confirm(received)
     assert (load_total(town.street).held, load_total(town.street).to_pass_on) == (500, 0)
+
+
+@pytest.mark.parametrize("ending", ["withdrawn", "declined", "locked"])
+@pytest.mark.parametrize("day", [MARCH, may(5)])
+def test_a_remittance_that_is_entered_again_is_owed_once_whatever_its_day(town, ending, day):
+    open_account(town.street, 500, JANUARY)
+    received = receive(town, 100, MARCH)
+    send(town.street, 130, MARCH)
+    if ending == "locked":
+        store_lock(town.district, "2018-Q1", date(2018, 4, 10))
+    remittances.reopen_remittance(remittance=received, by=BY)
+    if ending == "declined":
+        decline(received)
+    else:
+        remittances.withdraw_remittance(remittance=received, by=BY)
+    confirm(send(town.first, 100, day))
+    receive(town, 40, TODAY)
+    total = load_total(town.street)
+    assert (total.held, total.to_pass_on, total.spendable) == (510, 40, 470)
+
+
+def test_what_was_withdrawn_or_declined_before_a_remittance_from_own_funds_does_not_make_it_an_advance(town):
+    open_account(town.street, 500, JANUARY)
+    give(town.member.person, 100, MARCH)
+    remittances.withdraw_remittance(remittance=send(town.first, 100, MARCH), by=BY)
+    decline(send(town.first, 100, MARCH))
+    entry = RemittanceEntry(organization_id=town.street.pk, amount=Decimal(130), sent_on=APRIL)
+    remittances.remit_dues(entry=entry, by=BY.later(BY.at + timedelta(minutes=1)))
+    confirm(send(town.first, 100))
+    assert load_total(town.street).to_pass_on == 100
+
+
+def test_undoing_a_receipt_that_was_passed_on_is_questioned_and_leaves_an_advance(town, settings):
+    settings.TODAY = TODAY
+    open_account(town.street, 500, JANUARY)
+    received = receive(town, 100, MARCH)
+    send(town.street, 70, APRIL)
+    kept = receive(town, 40, may(1))
+    assert list_doubts(remittances.reopen_remittance, remittance=kept, by=BY) == []
+    office = browser_of(town.street_officer)
+    question = office.post(reverse("dues:remittance_reopening", args=[received.pk]), follow=True)
+    assert "这笔100.00元中，已有70.00元上缴" in question.text
+    assert load_total(town.street).to_pass_on == 30
+    remittances.reopen_remittance(remittance=received, by=BY)
+    assert load_total(town.street).held == 430
+    assert "多70.00元，可在下次上缴时抵扣" in office.get("/dues/").text
 
 
 def test_a_takeover_that_is_undone_and_repeated_is_not_due_twice(town):
@@ -197,7 +332,7 @@ def test_money_that_is_passed_on_before_its_receipt_is_confirmed_is_not_due_twic
     waiting = send(town.first, 100, may(1))
     send(town.street, 130, may(2))
     receive(town, 40, may(3))
-    assert load_total(town.street).to_pass_on == 40
+    assert load_total(town.street).to_pass_on == -60
     confirm(waiting, may(4))
     assert (load_total(town.street).held, load_total(town.street).to_pass_on) == (510, 40)
 
@@ -214,7 +349,7 @@ def test_the_real_balance_still_contains_a_receipt_that_is_confirmed_again(town)
 
 
 def test_the_real_balance_contains_all_earlier_entries_whenever_they_are_made(town):
-    receive(town, 900, date(2017, 6, 1))
+    earn(town.street, 900, date(2017, 6, 1))
     open_account(town.street, 300, JANUARY)
 
     def read_year() -> tuple[Decimal, ...]:
@@ -244,7 +379,7 @@ def test_a_locked_period_keeps_its_opening_balance_and_expenses(town):
 
 
 def test_the_district_takes_over_what_a_merged_committee_really_holds(town):
-    store_remittance(town.first, town.unit, MARCH, state="accepted", decided_on=MARCH)
+    store_remittance(town.first, town.unit, MARCH, amount=30, state="accepted", decided_on=MARCH)
     open_account(town.unit, 70, APRIL)
     spend(town.unit, 25, may(2))
     merge_organizations(organization=town.unit, into=town.street, on=TODAY, because="合并", by=BY)

@@ -105,9 +105,11 @@ def test_a_credit_moves_with_the_member(town, creditor):
     assert find_refusal(refund, town.first, creditor, 250) == "credit-moved"
     assert find_refusal(refund, town.second, creditor, 250) == "overdrawn"
     confirm(send(town.first, 450))
+    confirm(send(town.street, 450))
+    confirm(send(town.district, 250, to=town.street))
     confirm(send(town.street, 250, to=town.second))
     refund(town.second, creditor, 250)
-    assert [load_total(each).held for each in (town.first, town.street, town.second)] == [0, 200, 0]
+    assert [load_total(each).held for each in (town.first, town.street, town.second)] == [0, 0, 0]
 
 
 def test_no_page_shows_a_member_with_a_credit_as_owing(town):

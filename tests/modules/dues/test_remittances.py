@@ -19,6 +19,7 @@ from tests.modules.dues.steps import (
     TODAY,
     confirm,
     decline,
+    earn,
     find_refusal,
     give,
     load_total,
@@ -72,7 +73,7 @@ def test_an_earlier_day_does_not_let_money_be_passed_on_twice(funded):
 
 
 def test_a_return_is_limited_to_what_was_held_on_its_day_and_is_still_held(funded):
-    confirm(send(funded.first, 100, may(10)), may(11))
+    earn(funded.street, 100, may(11))
     send(funded.street, 60, may(13))
     assert find_refusal(send, funded.street, 1, may(10), funded.first) == "more-than-held"
     assert find_refusal(send, funded.street, "40.01", may(12), funded.first) == "more-than-held"
@@ -81,6 +82,7 @@ def test_a_return_is_limited_to_what_was_held_on_its_day_and_is_still_held(funde
 
 def test_returned_money_is_not_passed_on_again(funded):
     confirm(send(funded.first, 100))
+    earn(funded.street, 30)
     confirm(send(funded.street, 30, to=funded.first))
     assert find_refusal(send, funded.first, "0.01") == "more-than-held"
 
@@ -96,6 +98,7 @@ def test_the_share_of_the_central_committee_goes_up_first_and_once(funded):
 def test_a_return_carries_no_share_of_the_central_committee(funded):
     give(funded.member.person, 1000)
     confirm(send(funded.first, 1100))
+    earn(funded.street, 100)
     assert send(funded.street, 100, to=funded.first).central == 0
 
 
@@ -169,6 +172,7 @@ def test_only_its_own_committee_takes_over_from_a_branch_once_after_it_has_ended
 def test_what_an_ended_branch_still_holds_is_a_line_of_its_committee_until_that_amount_is_taken_over(funded, settings):
     settings.TODAY = TODAY
     confirm(send(funded.first, 30))
+    earn(funded.street, 5)
     confirm(send(funded.street, 5, to=funded.first))
     decline(send(funded.first, 7))
     payments.withdraw_collection(collection=give(funded.member.person, 11), by=BY)

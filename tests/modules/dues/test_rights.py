@@ -11,7 +11,7 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.names import placement
 from taizhang.modules.dues.columns import read_dues
 from taizhang.modules.dues.models import Assessment, Payment, Relief, Remittance
-from tests.modules.dues.steps import BY, TODAY, confirm, give, merge_first_branch, send
+from tests.modules.dues.steps import BY, TODAY, confirm, earn, give, merge_first_branch, send
 from tests.support.factories import access, orgs
 from tests.support.factories.modules import dues
 from tests.support.scenarios.district import actor, browser_of, district, gathering
@@ -26,6 +26,7 @@ def build_books() -> SimpleNamespace:
     give(town.member.person, "511.11")
     give(town.other_secretary.person, "522.22")
     confirm(send(town.first, 100))
+    earn(town.street, 10)
     send(town.second, "33.33")
     readers = {
         name: access.grant(access.account(orgs.person(town.joint)), Role.LEADER, over).person.account

@@ -1,6 +1,6 @@
 """Record what dues were spent on, the bank's interest and a committee's opening balance, and withdraw them.
 
-That no account becomes negative is not checked here, but for all actions at once in `dependants.py`.
+That each account keeps what it owes upward, and never becomes negative, is checked for all actions in `dependants.py`.
 """
 
 from datetime import date
@@ -17,11 +17,11 @@ from taizhang.domain.duties.models import Seal
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.names import REVIEWING, placement
 from taizhang.kernel.errors import N_, Refused
-from taizhang.modules.dues.accounts import find_booking_day, find_first_open_day, find_opening, load_affected_totals
+from taizhang.modules.dues.accounts import find_booking_day, find_first_open_day, find_opening, load_accounts
 from taizhang.modules.dues.actions.checks import (
-    check_available,
     check_day,
     check_positive,
+    check_spendable,
     find_repeated,
     lock_account,
     lock_unwithdrawn,
@@ -29,7 +29,7 @@ from taizhang.modules.dues.actions.checks import (
     report_booking,
 )
 from taizhang.modules.dues.calculation.balances import PURPOSES
-from taizhang.modules.dues.doubts import find_expense_doubts
+from taizhang.modules.dues.doubts import find_cash_doubts, find_opening_doubts
 from taizhang.modules.dues.entries import ExpenseEntry, InterestEntry, OpeningEntry
 from taizhang.modules.dues.models import GRANTS, CashEntry
 
@@ -38,7 +38,7 @@ from taizhang.modules.dues.models import GRANTS, CashEntry
 def spend_dues(*, entry: ExpenseEntry, by: Actor) -> CashEntry:
     """Record an expense for one of the five purposes of article 19, which a meeting has decided (article 20).
 
-    A committee may spend all that does not belong to the Central Committee, and a branch only what was returned to it.
+    Money that is owed upward cannot be spent.
     """
     if repeated := find_repeated(CashEntry, entry.id, entry.organization_id):
         return require_same(repeated, entry, purpose=repeated.kind)
@@ -49,10 +49,8 @@ def spend_dues(*, entry: ExpenseEntry, by: Actor) -> CashEntry:
     expense.decided_on = entry.decided_on
     expense.voucher = entry.voucher.strip()
     expense.recipient_id = entry.recipient_id
-    totals = load_affected_totals(entry.organization_id, expense.booked_on or entry.dated_on)
-    most = min(total.find_spendable(is_committee=place.kind in REVIEWING) for total in totals)
-    check_available(entry.amount, most, entry.dated_on)
-    report_doubts(find_expense_doubts(expense))
+    check_spendable(entry.organization_id, entry.amount, entry.dated_on, expense.booked_on)
+    report_doubts(find_cash_doubts(expense))
     return _store(expense, "dues.spend", by)
 
 
@@ -64,7 +62,9 @@ def record_interest(*, entry: InterestEntry, by: Actor) -> CashEntry:
     _check_committee(placement(entry.organization_id, by.on))
     check_day(entry.dated_on, by)
     check_positive(entry.amount)
-    return _store(_build(entry, CashEntry.Kind.INTEREST, by), "dues.interest", by)
+    interest = _build(entry, CashEntry.Kind.INTEREST, by)
+    report_doubts(find_cash_doubts(interest))
+    return _store(interest, "dues.interest", by)
 
 
 @action
@@ -87,9 +87,13 @@ def enter_opening_balance(*, entry: OpeningEntry, by: Actor) -> CashEntry:
     if current and (current.dated_on, current.amount) == (entry.dated_on, entry.amount):
         return current
     _check_opening(entry, by)
+    key = entry.organization_id
+    before = load_accounts([key], by.on)[key].total
     if current:
         withdraw_cash_entry(cash_entry=current, by=by)
-    return _store(_build(entry, CashEntry.Kind.OPENING, by), "dues.open", by)
+    opening = _store(_build(entry, CashEntry.Kind.OPENING, by), "dues.open", by)
+    report_doubts(find_opening_doubts(before, load_accounts([key], by.on)[key].total))
+    return opening
 
 
 @action

@@ -21,7 +21,7 @@ from taizhang.domain.records.actions.facts import follow_facts
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.text.money import format_yuan
-from taizhang.modules.dues.accounts import find_first_open_day
+from taizhang.modules.dues.accounts import find_first_open_day, load_affected_totals
 from taizhang.modules.dues.calculation.amounts import ZERO
 from taizhang.modules.dues.calculation.months import as_period
 from taizhang.modules.dues.entries import ANSWER
@@ -194,6 +194,21 @@ def check_available(amount: Decimal, most: Decimal, day: date) -> None:
             most=format_yuan(max(most, ZERO)),
             day=day,
         )
+
+
+def check_spendable(organization_id: UUID, amount: Decimal, day: date, booked_on: date | None) -> None:
+    """Refuse an expense or a return that the account cannot pay from its own money, on `day` or any later one."""
+    totals = load_affected_totals(organization_id, booked_on or day)
+    most = min(total.spendable for total in totals)
+    if most < amount <= min(total.held for total in totals):
+        raise Refused(
+            N_("Only {most} yuan can be spent or returned on {day}. The rest of the balance is still to be remitted."),
+            N_("Check the amount and the day. Record the opening balance, or confirm what was returned from above."),
+            code="dues.more-than-held",
+            most=format_yuan(most),
+            day=day,
+        )
+    check_available(amount, most, day)
 
 
 def rebook_remittance(row: Remittance, by: Actor) -> None:

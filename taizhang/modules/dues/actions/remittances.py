@@ -1,11 +1,13 @@
 """Pass dues up the tree or return them, and confirm that they arrived."""
 
+from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.safeguards.doubts import report_doubts
 from taizhang.core.safeguards.repetition import require_same
 from taizhang.core.waiting_requests import report_waiting
 from taizhang.domain.access import policy
@@ -30,6 +32,7 @@ from taizhang.modules.dues.actions.checks import (
     check_available,
     check_day,
     check_positive,
+    check_spendable,
     clear_decision,
     find_repeated,
     lock_account,
@@ -42,8 +45,9 @@ from taizhang.modules.dues.actions.checks import (
     store_decision,
 )
 from taizhang.modules.dues.calculation.amounts import ZERO
-from taizhang.modules.dues.calculation.balances import NOTHING
+from taizhang.modules.dues.calculation.balances import NOTHING, Balance
 from taizhang.modules.dues.deciders import find_remittance_obstacles, is_on_receiving_side, sender_error
+from taizhang.modules.dues.doubts import find_undoing_doubts
 from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.models import CashEntry, Collection, Remittance, State
 
@@ -52,7 +56,8 @@ from taizhang.modules.dues.models import CashEntry, Collection, Remittance, Stat
 def remit_dues(*, entry: RemittanceEntry, by: Actor) -> Remittance:
     """Record dues that are remitted to the committee above, or returned to a lower organisation.
 
-    Refuse more than the organisation holds. Money that leaves the district needs no confirmation.
+    Refuse more than the organisation holds, and a return of what it owes upward. Money that leaves the district
+    needs no confirmation.
     """
     if repeated := find_repeated(Remittance, entry.id, entry.organization_id):
         return require_same(repeated, entry, return_to=repeated.receiver_id if repeated.is_return else None)
@@ -62,9 +67,13 @@ def remit_dues(*, entry: RemittanceEntry, by: Actor) -> Remittance:
     is_return = entry.return_to is not None
     receiver = _find_sender(place, entry.return_to, by) if entry.return_to else find_receiver(place, by.on)
     booked_on = find_booking_day(entry.sent_on, find_first_open_day(entry.organization_id, by.on))
-    totals = load_affected_totals(entry.organization_id, booked_on or entry.sent_on)
-    most = min(total.returnable if is_return else total.remittable for total in totals)
-    check_available(entry.amount, most, entry.sent_on)
+    if is_return:
+        check_spendable(entry.organization_id, entry.amount, entry.sent_on, booked_on)
+        central = ZERO
+    else:
+        totals = load_affected_totals(entry.organization_id, booked_on or entry.sent_on)
+        check_available(entry.amount, _find_remittable(totals), entry.sent_on)
+        central = min(entry.amount, *(total.central for total in totals))
     if booked_on:
         report_booking(entry.organization_id, entry.sent_on)
     remittance = Remittance(
@@ -73,7 +82,7 @@ def remit_dues(*, entry: RemittanceEntry, by: Actor) -> Remittance:
         receiver_id=receiver.organization_id if receiver else None,
         is_return=is_return,
         amount=entry.amount,
-        central=ZERO if is_return else min(entry.amount, *(total.central for total in totals)),
+        central=central,
         sent_on=entry.sent_on,
         booked_on=booked_on,
     ).sign(by)
@@ -167,6 +176,7 @@ def reopen_remittance(*, remittance: Remittance, by: Actor) -> None:
     current = lock_unwithdrawn(remittance)
     if obstacle := find_remittance_obstacles([current], Authority(by, Permission.DUES_REMIT)).get(current.pk):
         raise obstacle
+    report_doubts(find_undoing_doubts(current))
     is_declined = current.state == State.DECLINED
     if Placement.objects.on(by.on).filter(organization=remittance.organization_id).exists():
         _let_wait(remittance, is_declined, by)
@@ -174,6 +184,15 @@ def reopen_remittance(*, remittance: Remittance, by: Actor) -> None:
         report_booking(remittance.organization_id, remittance.booked_on or remittance.sent_on)
         mark_withdrawn(Remittance.objects.filter(pk=remittance.pk), by)
     note(Note("dues.reopen", remittance, by))
+
+
+def _find_remittable(totals: Sequence[Balance]) -> Decimal:
+    """Return the most that can be passed up on the first of the days with `totals`.
+
+    What exceeds that day's debt is the organisation's own money, which it must not have spent since.
+    """
+    own = min(total.spendable for total in totals)
+    return min(max(totals[0].owed, ZERO) + own, *(total.remittable for total in totals))
 
 
 def _find_undone_day(sender_id: UUID, receiver_id: UUID, amount: Decimal) -> date | None:
@@ -199,6 +218,9 @@ def _let_wait(remittance: Remittance, is_declined: bool, by: Actor) -> None:
                 N_("Confirm the new entry instead."),
                 code="dues.entered-again",
             )
+        if remittance.is_return:
+            booked_on = find_booking_day(remittance.sent_on, find_first_open_day(remittance.organization_id, by.on))
+            check_spendable(remittance.organization_id, remittance.amount, remittance.sent_on, booked_on)
         withdraw_notices(kind=Kind.DUES_DISPUTED, about_ids=[remittance.pk])
     else:
         _notify_sender(remittance, by)

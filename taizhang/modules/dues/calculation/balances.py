@@ -35,6 +35,8 @@ class Balance:
     hardship: Decimal = ZERO
     disaster: Decimal = ZERO
     own_out: Decimal = ZERO  # The part of `passed_on` that was paid from the opening balance or interest.
+    settled: Decimal = ZERO  # What seemed to be owed upward, but is missing from the real balance.
+    retained: Decimal = ZERO  # The part of `received` of which the district itself decides how much goes up.
 
     def __add__(self, other: Balance) -> Balance:
         return Balance(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
@@ -60,7 +62,7 @@ class Balance:
     @property
     def own_funds(self) -> Decimal:
         """The opening balance and the interest, less what was passed up from them."""
-        return self.opening + self.adjustment + self.interest - self.own_out
+        return self.opening + self.adjustment + self.settled + self.interest - self.own_out
 
     @property
     def held(self) -> Decimal:
@@ -75,16 +77,27 @@ class Balance:
         That money must be used for its purpose (article 21). Expenses are paid from it first, and so were those that
         a negative adjustment stands for.
         """
-        return self.held - max(self.refunded - self.returned - self.spent + min(self.adjustment, ZERO), ZERO)
+        unrecorded = min(self.adjustment + self.settled, ZERO)
+        return self.held - max(self.refunded - self.returned - self.spent + unrecorded, ZERO)
+
+    @property
+    def unremitted(self) -> Decimal:
+        """The amount that was paid in from below and not passed up. It is negative if more was passed up."""
+        return self.taken_in - self.settled - self.passed_on + self.own_out
+
+    @property
+    def owed(self) -> Decimal:
+        """The amount that belongs to those above. No expense and no return enters into it."""
+        owed = self.unremitted - min(self.retained, max(self.unremitted, ZERO))
+        return max(owed, self.central) if self.central else owed
 
     @property
     def to_pass_on(self) -> Decimal:
-        """The amount still to be passed up, which the opening balance and interest are no part of.
+        """The amount still to be passed up, which is negative if too much was.
 
-        It is negative if a correction shows that too much was passed up.
+        It is less than `owed` only where an earlier release let a committee return money that it owed.
         """
-        own = self.own_funds + self.refunded - self.returned - self.spent
-        return min(self.remittable, max(self.held - own, self.central))
+        return min(self.owed, self.remittable)
 
     @property
     def central(self) -> Decimal:
@@ -92,17 +105,19 @@ class Balance:
         return max(self.central_in - self.central_out, ZERO)
 
     @property
-    def returnable(self) -> Decimal:
-        """The largest amount that the organisation can return to lower organisations."""
-        return self.held - self.central
+    def spendable(self) -> Decimal:
+        """The largest amount that can be spent or returned to lower organisations: what is held, and not owed."""
+        return max(self.held - max(self.owed, ZERO), ZERO)
 
-    def find_spendable(self, *, is_committee: bool) -> Decimal:
-        """Return the largest possible expense. A branch spends only what was returned to it."""
-        return self.returnable if is_committee else min(self.returnable, self.refunded - self.spent)
+    @property
+    def overdrawn(self) -> Decimal:
+        """The amount by which the cash is negative."""
+        return max(-self.held, ZERO)
 
-    def find_shortage(self, *, is_committee: bool) -> Decimal:
-        """Return the amount by which the cash is negative, or a branch has spent what it has to pass on."""
-        return max(-self.held, ZERO if is_committee else self.spent - self.refunded, ZERO)
+    @property
+    def uncovered(self) -> Decimal:
+        """The part of what is owed upward that the organisation no longer holds."""
+        return max(self.owed - self.held, ZERO)
 
 
 NOTHING = Balance()

@@ -24,6 +24,8 @@ class Movement:
     balance: Balance
     source_id: UUID | None = None  # The collection, remittance or cash entry. None for the sum of several.
     is_reversal: bool = False
+    # For a remittance, all that lower organisations had reported as sent up to its day, at the time it was recorded.
+    reported: Decimal = ZERO
 
     def reverse(self, day: date) -> Movement:
         """Return the movement that takes this one back on `day`."""
@@ -47,32 +49,42 @@ def list_opening_movements(opening: Opening, movements: Sequence[Movement]) -> I
     """Yield the movements that bring an account with `movements` to its real balance.
 
     The real balance contains all that is dated before it. Such an entry is therefore offset, and changes nothing from
-    the opening day on, even if it is entered or withdrawn later.
+    the opening day on, even if it is entered or withdrawn later. No more of it can be owed upward than
+    the real balance.
     """
     contained = [movement for movement in movements if movement.dated_on < opening.day]
-    changes = defaultdict[date, Decimal](Decimal, {opening.day: opening.amount})
-    for movement in contained:
-        changes[max(movement.day, opening.day)] -= movement.balance.held
     is_first_entry = all(movement.day > opening.day for movement in contained)
-    for day, amount in changes.items():
-        balance = Balance(opening=amount) if is_first_entry and day == opening.day else Balance(adjustment=amount)
+    held = settled = ZERO
+    for day, total in list_totals_from(contained, opening.day):
+        amount = opening.amount - total.held - held
+        missing = max(total.unremitted - opening.amount, ZERO) - settled
+        held += amount
+        settled += missing
+        adjustment = Balance(adjustment=amount, settled=missing)
+        balance = Balance(opening=amount) if is_first_entry and day == opening.day else adjustment
         # The earliest date makes any later opening balance contain this one.
         yield Movement(day, date.min, balance, opening.id)
         if opening.reversed_on:
-            yield Movement(max(day, opening.reversed_on), date.min, Balance(adjustment=ZERO - amount), opening.id)
+            yield Movement(max(day, opening.reversed_on), date.min, -adjustment, opening.id)
 
 
-def list_own_remittances(movements: Iterable[Movement]) -> Iterator[Movement]:
+def list_own_remittances(movements: Sequence[Movement]) -> Iterator[Movement]:
     """Yield movements that mark what an account with `movements` passed up from its opening balance or interest.
 
     That is what exceeds all that was paid or sent to it up to the same day. It does not count towards later receipts.
     Only the days on which the money moved matter, so the result is the same whenever a receipt is confirmed or booked.
+    What was reported as sent when a remittance was recorded still counts after it is undone. The remittance is then an
+    advance, so that the money is not owed again if it is entered with a later day.
     """
+    reported = defaultdict[date, Decimal](Decimal)
+    for movement in movements:
+        reported[movement.dated_on] = max(reported[movement.dated_on], movement.reported)
     before = NOTHING
     marked = ZERO
     for day, total in list_daily_totals(replace(movement, day=movement.dated_on) for movement in movements):
         sent = total.passed_on - before.passed_on
-        excess = total.passed_on - total.taken_in - marked
+        undone = max(reported[day] - total.received, ZERO)
+        excess = -total.unremitted - undone - marked
         part = min(sent, excess, total.own_funds - marked)
         if part > 0:
             marked += part

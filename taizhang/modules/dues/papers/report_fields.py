@@ -33,7 +33,12 @@ def _read(scope: Scope) -> FieldValues:
         ("使用", account.year.spent),
     )
     clauses = [f"{label}{format_yuan(amount)}元" for label, amount in amounts if amount]
-    text = "，".join((*clauses, f"结存{format_yuan(account.total.held)}元。"))
+    clauses.append(f"结存{format_yuan(account.total.held)}元")
+    if account.total.to_pass_on > 0:
+        clauses.append(f"其中待上缴{format_yuan(account.total.to_pass_on)}元")
+    text = "，".join(clauses) + "。"
+    if account.total.to_pass_on < 0:
+        text += f"多上缴{format_yuan(-account.total.to_pass_on)}元，可在下次上缴时抵扣。"
     if account.year.voluntary:
         text += f"本年收到的党费中，党员自愿多交{format_yuan(account.year.voluntary)}元。"
     if account.total.in_transit:

@@ -38,6 +38,7 @@ from taizhang.modules.dues.decisions import (
 )
 from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.forms import RemittanceForm, ReturnForm
+from taizhang.modules.dues.labels import describe_spendable
 from taizhang.modules.dues.lookups import (
     APPROVE,
     REMIT,
@@ -102,12 +103,14 @@ def new_remittance(request: PageRequest, code: str) -> HttpResponse:
     """Record a remittance of dues to the committee above, by default of the whole amount to be passed on."""
     place = find_organization(request, code)
     balance = load_accounts([place.organization_id], request.today)[place.organization_id].total
-    initial = {"amount": max(balance.to_pass_on, ZERO), "sent_on": request.today}
-    receiver = find_receiver(place, request.today)
-    lead = gettext("%(amount)s yuan are to be passed on to %(receiver)s.") % {
-        "amount": format_yuan(max(balance.to_pass_on, ZERO)),
-        "receiver": receiver.short_name if receiver else gettext("the committee above"),
-    }
+    owed = max(balance.to_pass_on, ZERO)
+    initial = {"amount": owed or None, "sent_on": request.today}
+    if receiver := find_receiver(place, request.today):
+        values = {"amount": format_yuan(owed), "receiver": receiver.short_name}
+        lead = gettext("%(amount)s yuan are to be passed on to %(receiver)s.") % values
+    else:
+        sentence = gettext("Enter the share that the committee above has set. Up to %(amount)s yuan can be remitted.")
+        lead = sentence % {"amount": format_yuan(max(balance.remittable, ZERO))}
     return _remit(request, place, RemittanceForm(request.POST or None, initial=initial), gettext("Remit dues"), lead)
 
 
@@ -119,8 +122,7 @@ def new_return(request: PageRequest, code: str) -> HttpResponse:
     senders = find_senders(place, request.today)
     receivers = [(sender.organization_id, sender.name) for sender in senders if sender.holds(request.today)]
     form = ReturnForm(request.POST or None, receivers, initial={"sent_on": request.today})
-    lead = gettext("Up to %(amount)s yuan can be returned.") % {"amount": format_yuan(max(balance.returnable, ZERO))}
-    return _remit(request, place, form, gettext("Return dues"), lead)
+    return _remit(request, place, form, gettext("Return dues"), describe_spendable(balance))
 
 
 @page(APPROVE, methods=("POST",))

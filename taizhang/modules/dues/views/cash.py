@@ -10,14 +10,14 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.orgs.names import REVIEWING
 from taizhang.kernel.text.money import format_yuan
 from taizhang.modules.dues.accounts import find_first_open_day, find_opening, load_accounts
 from taizhang.modules.dues.actions import cash
-from taizhang.modules.dues.calculation.amounts import ZERO
 from taizhang.modules.dues.calculation.balances import PURPOSES
+from taizhang.modules.dues.corrections import find_correction_obstacles
 from taizhang.modules.dues.entries import ExpenseEntry, InterestEntry, OpeningEntry
 from taizhang.modules.dues.forms import ExpenseForm, InterestForm, OpeningForm, read_cash_entry
+from taizhang.modules.dues.labels import describe_spendable
 from taizhang.modules.dues.lookups import REMIT, VIEW, find_entry, find_last_day, is_keeper
 from taizhang.modules.dues.models import CashEntry
 from taizhang.modules.dues.papers.cash_book import list_cash_lines
@@ -58,8 +58,7 @@ def new_expense(request: PageRequest, code: str) -> HttpResponse:
     key = place.organization_id
     withdrawn = _find_withdrawn(request, place, PURPOSES)
     form = ExpenseForm(request.POST or None, request, withdrawn, names_recipient=is_keeper(request, place))
-    most = load_accounts([key], request.today)[key].total.find_spendable(is_committee=place.kind in REVIEWING)
-    lead = gettext("Up to %(amount)s yuan can be spent.") % {"amount": format_yuan(max(most, ZERO))}
+    lead = describe_spendable(load_accounts([key], request.today)[key].total)
 
     def act() -> CashEntry:
         entry = ExpenseEntry(organization_id=key, id=form.cleaned_data["id"], **form.entry_values)
@@ -118,7 +117,11 @@ def _find_withdrawn(request: PageRequest, place: Placement, kinds: Collection[st
     """Find the withdrawn entry of `place` that the parameter `again` names, whose values a form offers again."""
     keys = list(read_identifiers([request.GET.get("again", "")]))
     entries = CashEntry.objects.filter(pk__in=keys, organization=place.organization_id, kind__in=kinds)
-    return entries.exclude(withdrawn_at=None).select_related("recipient").first()
+    withdrawn = entries.exclude(withdrawn_at=None).select_related("recipient").first()
+    # A submitted form is left to the action, for which a double click is harmless.
+    if withdrawn and request.method == "GET" and (obstacle := find_correction_obstacles([withdrawn]).get(withdrawn.pk)):
+        raise obstacle
+    return withdrawn
 
 
 def _record(

@@ -18,6 +18,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.modules.dues.accounts import find_opening, find_remittances, select_name
 from taizhang.modules.dues.actions.records import select_paid
 from taizhang.modules.dues.calculation.amounts import ZERO
+from taizhang.modules.dues.corrections import find_correction_obstacles
 from taizhang.modules.dues.deciders import find_relief_obstacles, find_remittance_obstacles
 from taizhang.modules.dues.labels import describe_months, describe_payment, describe_state
 from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, hide_lower, is_keeper, may
@@ -272,9 +273,11 @@ def _render(
 
 
 def _find_obstacles(request: PageRequest, name: str, rows: Iterable[Any]) -> dict[UUID, Refused]:
-    """Return, by row ID, the refusal that prevents the user from undoing the decision on that row."""
+    """Return, by row ID, the refusal that prevents the user from undoing that row's decision, or correcting it."""
     if name == "reliefs":
         return find_relief_obstacles(rows, Authority(request.by, APPROVE, request.account))
     if name == "remittances":
         return find_remittance_obstacles(rows, Authority(request.by, REMIT, request.account))
+    if name == "expenses":
+        return find_correction_obstacles(rows)
     return {}

@@ -10,7 +10,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.periods import add_months
 from taizhang.modules.dues import entries
-from taizhang.modules.dues.accounts import find_opening
+from taizhang.modules.dues.accounts import find_opening, load_accounts
 from taizhang.modules.dues.actions import assessments, cash, payments, reliefs, remittances
 from taizhang.modules.dues.calculation.balances import PURPOSES
 from taizhang.modules.dues.calculation.payers import Payer
@@ -236,18 +236,23 @@ def enter_opening_balance(district):
 
 @event(2, then="withdraw_expense")
 def spend_dues(district):
-    street = district.choose(row for row in map(load_organization, STREETS) if district.cash[row.pk] > 1)
+    streets = list(map(load_organization, STREETS))
+    accounts = load_accounts([row.pk for row in streets], district.today)
+    street = district.choose(row for row in streets if accounts[row.pk].total.spendable > 1)
+    before = accounts[street.pk].total
     day = district.choose_day()
     entry = entries.ExpenseEntry(
         organization_id=street.pk,
         purpose=district.random.choice(PURPOSES),
-        amount=round(district.cash[street.pk] / district.random.choice([1, 3]), 2),
+        amount=round(before.spendable / district.random.choice([1, 3]), 2),
         dated_on=day,
         decided_on=day,
         voucher=f"记-{CashEntry.objects.count()}",
     )
     cash.spend_dues(entry=entry, by=district.office(street.code).by)
     district.cash[street.pk] -= entry.amount
+    after = load_accounts([street.pk], district.today)[street.pk].total
+    assert after.to_pass_on == before.to_pass_on, "An expense changed what is still to be remitted."
 
 
 @event(1)

@@ -18,9 +18,15 @@ def test_an_organisation_holds_all_that_came_in_less_all_that_left():
     assert (balance.collected, balance.taken_in, balance.held) == (1200, 1230, 674)
 
 
-@pytest.mark.parametrize(("returned", "to_pass_on"), [(0, 100), (20, 100), (30, 100), (31, 99)])
-def test_a_return_is_paid_first_from_what_was_returned_from_above(returned, to_pass_on):
-    assert build(received=100, refunded=30, returned=returned).to_pass_on == to_pass_on
+@pytest.mark.parametrize("outgoing", ["returned", "training"])
+def test_what_is_owed_upward_is_not_spendable_and_is_unchanged_by_an_outgoing(outgoing):
+    balance = build(opening=500, received=100, refunded=30, **{outgoing: 520})
+    assert (balance.to_pass_on, balance.spendable, balance.uncovered) == (100, 10, 0)
+
+
+def test_no_more_is_to_pass_on_than_an_earlier_release_left_after_a_return():
+    balance = build(received=100, returned=30)
+    assert (balance.to_pass_on, balance.spendable, balance.uncovered) == (70, 0, 30)
 
 
 def test_a_reversed_remittance_goes_back_to_the_opening_balance():
@@ -41,7 +47,7 @@ def test_the_share_of_the_central_committee_falls_to_zero_as_it_is_passed_on(cen
 
 
 def test_the_share_of_the_central_committee_cannot_be_returned():
-    assert build(received=1300, central_in=1000).returnable == 300
+    assert build(received=1300, retained=300, central_in=1000).spendable == 300
 
 
 def test_balances_are_added_sum_by_sum():
