@@ -56,7 +56,7 @@ pages:
   It reads an input, a file or a state of the page that a program does not send.: >
     dues.no-rows dues:BandForm dues:MoneyField dues:_build_entry imports.stale imports:UploadForm learning.answer
     learning:RollForm orgs:PersonField orgs:choice orgs:clean_with packs.encoding packs.file packs.size
-    procedures:LetterForm records:FactsForm registers.no-choice registers.no-column registers.no-file
+    procedures:LetterForm records:FactsForm records:PlanForm registers.no-choice registers.no-column registers.no-file
     reports:TemplateFileForm reviews.none schemes.encoding schemes.size
   It refuses to show, calculate or print something, and nothing is stored.: >
     archives.no-year assignments.too-large calendar.day calendar.month calendar.year draws.sealed figures.nowhere
