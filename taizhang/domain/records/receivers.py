@@ -68,7 +68,7 @@ def follow_undoing_with_duties(run: ImportRun, by: Actor, **_signal: Any) -> Abs
 def delete_settled_duties_of_undone_organizations(changes: row_log.Changes, by: Actor, **_signal: Any) -> None:
     """Delete the duties of an import's new organisations that were waived or marked as done automatically."""
     if added_ids := changes.get(Organization._meta.label_lower, {}).get("added"):
-        delete_settled_duties(added_ids, by)
+        delete_settled_duties([UUID(key) for key in added_ids], by)
 
 
 def _list_changed(changes: Changes, model: type[Model]) -> list[str]:

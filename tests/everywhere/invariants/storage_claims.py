@@ -226,7 +226,7 @@ def _list_new_rows(before: dict[str, bytes]) -> Iterator[bytes]:
 @claims(
     "This import was cancelled",
     "It is deleted when the import ends",
-    "The file is deleted; imported files are deleted immediately",
+    "imported files are deleted immediately",
     "Cleared; the import totals are kept",
     "These columns are not stored",
     "The file is only compared",

@@ -128,7 +128,7 @@ def undo_branch_change(entry: Entry, made: AuditEntry, by: Actor) -> None:
 
 def _restore_rows(rows: Changes, since: int, by: Actor) -> None:
     """Undo the `rows` of a change. A new branch is removed last, when it has lost what came to it automatically."""
-    branch_ids = _list_added(rows, Organization)
+    branch_ids = [UUID(key) for key in _list_added(rows, Organization)]
     if not branch_ids:
         undo_changes(rows, since)
         return

@@ -118,7 +118,7 @@ def delete_duties(candidates: DutyQuerySet, by: Actor) -> int:
     return len(keys)
 
 
-def delete_settled_duties(organization_ids: Collection[UUID | str], by: Actor) -> None:
+def delete_settled_duties(organization_ids: Collection[UUID], by: Actor) -> None:
     """Delete the duties that were waived or marked as done automatically, of organisations that an undo removes.
 
     Their open duties are deleted along with them, but these would prevent the undoing. Call this inside an action.

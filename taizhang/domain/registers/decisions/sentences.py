@@ -33,10 +33,10 @@ from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel.identity import mask_numbers
 
 # An entry's state as it is shown, its corrections, and the codes of the fields that the reader is shown.
-Corrected = Sequence[tuple[EntryState, Sequence[Change], Collection[str]]]
+Corrected = tuple[EntryState, Sequence[Change], Collection[str]]
 
 
-def describe_corrections(corrected: Corrected, on: date) -> dict[UUID, list[str]]:
+def describe_corrections(corrected: Sequence[Corrected], on: date) -> dict[UUID, list[str]]:
     """Return, by entry ID, sentences that describe corrections, one for each group of changes saved together.
 
     A sentence also states what the group has done to the calculated fields that are shown.

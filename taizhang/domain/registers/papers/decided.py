@@ -21,7 +21,7 @@ from taizhang.domain.registers.decisions.scope import (
     list_stated,
     list_updatable_fields,
 )
-from taizhang.domain.registers.decisions.sentences import describe_corrections
+from taizhang.domain.registers.decisions.sentences import Corrected, describe_corrections
 from taizhang.domain.registers.definitions.papers import EntryTable, PartKind
 from taizhang.domain.registers.definitions.placeholders import FIELD, PERSON, STEP
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -46,7 +46,7 @@ def recall_decided(form: WordForm | BuiltForm, states: Sequence[EntryState]) -> 
     change to that task.
     """
     recalled = []
-    corrected = []
+    corrected: list[Corrected] = []
     reissued_on = {}
     for key, decisions in load_decisions(states).items():
         definition = decisions.state.definition

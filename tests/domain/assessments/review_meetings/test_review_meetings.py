@@ -81,7 +81,7 @@ class TestReports:
             remove_review_report(report=report, by=OFFICER)
         report.refresh_from_db()
         assert report.text == "按月过好组织生活。"
-        assert report.drawn == []  # the ledger knows nothing of them yet
+        assert [fact["code"] for fact in report.drawn] == ["members"]  # The ledger knows nothing else yet.
 
     def test_it_is_taken_back_until_somebody_commented(self, cast):
         review = prepared(cast)
