@@ -83,6 +83,7 @@ class Work:
     submitter: str = "secretary"
     reviewer: str = "street_officer"
     reviewer_address: str = ""
+    form_address: str = ""  # The form for the correction, if the to-do page leads straight to it.
     typed: str = TYPED
     # Only for work that can be overdue. `is_overdue` gives the answers of all places that say so.
     withdraw: Callable | None = None
@@ -304,6 +305,7 @@ def register_draft(town):
         lambda **values: return_draft(submission=Submission.objects.get(subject_id=run.pk), **values),
         submitter="street_officer",
         reviewer="district_officer",
+        form_address=f"/registers/publication/{run.pk}/",
         typed="防汛预案",
         change=partial(submit, document=CHANGED),
         reply=submit,

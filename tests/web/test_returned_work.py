@@ -134,7 +134,7 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
         assert "/forms/sendings/" in browser_of(course.reviewer).get("/inbox/?view=done").text
     notice = Notice.objects.get(person=course.submitter.person)
     to_do = read_to_do(client)
-    assert work.address in to_do or notice.link in to_do or str(notice.pk) in to_do
+    assert any(address in to_do for address in (work.form_address or work.address, notice.link, str(notice.pk)))
     assert "还差" in to_do or kind not in (kinds.record, kinds.assignment, kinds.rectification, kinds.report)
     page = open_page(client, work.address)
     assert BECAUSE in read_return(page)

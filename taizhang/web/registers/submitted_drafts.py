@@ -82,8 +82,11 @@ def _select_waiting(decider: Decider) -> QuerySet[Any, Any]:
 
 def _list_own(_request: PageRequest, desk: Desk) -> Iterator[Addition]:
     if desk.may(IMPORT) and not desk.may(PUBLISH):
-        waiting = select_drafts().waiting().filter(organization=desk.place.organization_id)
-        yield Lookup(waiting, OwnDraft, _describe_own)
+        yield Lookup(prepare(_select_own, desk.place.organization_id), OwnDraft, _describe_own)
+
+
+def _select_own(office_id: UUID) -> QuerySet[Any, Any]:
+    return select_drafts().waiting().filter(organization=office_id)
 
 
 def _describe_own(drafts: list[OwnDraft]) -> Iterator[ToDo]:

@@ -55,29 +55,24 @@ def test_an_action_is_due_in_its_season_and_only_for_a_user_who_may_take_it(town
     assert "2018年尚未结转" in read_rows(town.district_officer)["年终结转"]
 
 
-def test_the_side_menu_has_the_settings_in_their_season_and_on_their_own_pages(town, settings):
-    add_recorder_for_all(town)
-    assert not read(town.street_officer, "/help/").xpath(SIDE_ENTRY)
-    assert read(town.secretary, "/help/").xpath("//*[@class='tz-menu-box']//a[@href='/settings/']")
-    assert read(town.secretary, "/packs/editions/").xpath(f"{SIDE_ENTRY}[@aria-current]")
-    settings.TODAY = date(2018, 12, 1)
+def test_the_side_menu_has_the_settings_for_offices_and_for_others_only_on_their_own_pages(town):
     assert read(town.street_officer, "/help/").xpath(SIDE_ENTRY)
     assert not read(town.secretary, "/help/").xpath(SIDE_ENTRY)
+    assert read(town.secretary, "/help/").xpath("//*[@class='tz-menu-box']//a[@href='/settings/']")
+    assert read(town.secretary, "/packs/editions/").xpath(f"{SIDE_ENTRY}[@aria-current]")
 
 
-def test_the_side_menu_has_the_settings_while_nobody_can_record_a_duty(town):
+def test_the_settings_say_while_nobody_can_record_a_duty(town):
     assert "有任务但无人负责登记的党组织" in read_rows(town.street_officer)["人员和账号"]
-    assert read(town.street_officer, "/help/").xpath(SIDE_ENTRY)
     add_recorder_for_all(town)
-    assert not read(town.street_officer, "/help/").xpath(SIDE_ENTRY)
+    assert "有任务但无人负责登记的党组织" not in read_rows(town.street_officer)["人员和账号"]
 
 
-def test_the_side_menu_has_the_settings_until_there_is_a_rule_pack(sign_in):
+def test_the_settings_say_while_there_is_no_rule_pack(sign_in):
     office = sign_in(Role.DISTRICT_OFFICE)
-    assert html.fromstring(office.get("/help/").text).xpath(SIDE_ENTRY)
     assert "目前没有施行中的制度清单" in office.get("/settings/").text
     duties.pack()
-    assert not html.fromstring(office.get("/help/").text).xpath(SIDE_ENTRY)
+    assert "目前没有施行中的制度清单" not in office.get("/settings/").text
 
 
 def test_a_filter_stays_within_its_view(town):

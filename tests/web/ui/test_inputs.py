@@ -64,7 +64,7 @@ PARSED = {"credit_code"}  # the length follows from the format
 WIDE_ON_PURPOSE = {
     *("DecisionSent.text", "BallotSent.question", "RecordSent.minutes", "RecordSent.topics"),  # declared so
     *("DecisionChange.text", "BallotChange.question", "RecordChangeSent.minutes", "RecordChangeSent.topics"),
-    "QuestionChange.options",
+    *("QuestionChange.options", "GatheringPlanSent.agenda", "GatheringPlanChange.agenda"),
     *("ActivityCorrectionSent.minutes", "ActivityCorrectionSent.topics", "LetterSent.copies_to"),
     *("LogRowCorrection.because", "QuestionSent.options", "FormPublicationSent.basis"),
     "PointSent.id",  # looked up
