@@ -15,8 +15,8 @@
   posts: [secretary, office, district_office]
   question: {zh: "党费支出和期初结存如何登记？", en: "How do I record expenses and the opening balance of dues?"}
   answer:
-    zh: 党委启用时登记一次实际结存，以后逐年自动结转。党费限用于规定的五项用途，须经集体讨论决定；待上缴的党费不能支出或返还，支部只能使用上级返还的党费。任何一天的结存都不能为负数。补助对象仅本级党费管理人员可查看，不登记困难原因。登记有误的，撤回后点击该行的“{Correct and record again}”。
-    en: "A committee enters its real balance once, and each year's balance is then brought forward. Dues are spent for five purposes, after a collective decision. What is still to remit can be neither spent nor returned, so a branch spends only what was returned to it. The balance cannot be negative on any day. Only those who keep the account see a grant's recipient, and no cause is recorded. To correct an expense, withdraw it and press “{Correct and record again}” in its row."
+    zh: 党委启用时登记一次实际结存，以后逐年结转。党费经集体讨论，限用于五项规定用途；待上缴的党费不能动用，支部只能使用返还的党费。结存不能为负数。补助对象仅本级党费管理人员可查看，不登记困难原因。登记有误的，撤回后点击“{Correct and record again}”。
+    en: "A committee enters its real balance once; it is then brought forward. Dues are spent for five purposes, after a collective decision. What is still to remit cannot be used, so a branch spends only what was returned. The balance is never negative. Only the keepers of the account see a grant's recipient, and no cause is recorded. To correct an expense, withdraw it and press “{Correct and record again}”."
   steps:
     - {zh: "在[/dues/]的“{Use of dues}”中点击“{Enter the opening balance}”。", en: "Open “{Use of dues}” in [/dues/] and press “{Enter the opening balance}”."}
     - {zh: "支出后点击“{Record an expense}”，填写用途、金额、会议日期和凭证号。", en: "After paying, press “{Record an expense}”, and enter the purpose, the amount, the day of the meeting and the voucher."}
