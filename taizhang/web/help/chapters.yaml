@@ -6,7 +6,8 @@
   topics: [duties, light, not-applicable, calendar, plan, leave, feeds, record, roll, vote, evidence, drafts, paper,
            late-record, returned, record-correction, issuing, review, decided, reminding, helping, points]
 - title: {zh: 党员和党组织, en: Members and organisations}
-  topics: [people, branch-members, admission, transfers, endings, duplicates, birthdays, cadres, talks, organizations]
+  topics: [people, branch-members, admission, transfers, endings, certificate, duplicates, birthdays, cadres, talks,
+           organizations, branch-changes]
 - title: {zh: 党费, en: Party dues}
   topics: [dues, own-dues, dues-spending, dues-credit, dues-ledger]
 - title: {zh: 学习和志愿服务, en: Study and volunteering}

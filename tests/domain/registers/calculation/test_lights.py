@@ -73,7 +73,7 @@ def test_a_page_names_the_review_instead_of_a_delay_that_the_approval_would_end(
     rules = "[{if: not done(filed), say: {zh: 未备案}}, {if: count(contacts) == 0, say: {zh: 未联系}}]"
     definition = parse_definition(f"{TEXT}lights:\n  red: {rules}".encode(), "visits")
     left = StepTaken(step="left", place=0, on=date(2018, 1, 2), confirmed=True)
-    filed = StepTaken(step="filed", place=1, on=date(2018, 1, 15), confirmed=False)
+    filed = StepTaken(step="filed", place=1, on=date(2018, 1, 15), confirmed=False, at=SEED.at)
     state = EntryState(Entry(values={}), definition, date(2018, 5, 31), [left, filed])
 
     shown = [alert.sentence.zh for alert in list_shown_alerts(state)]
