@@ -18,7 +18,7 @@ from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.entries.entry import Absence, BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity, PaperUpload
 from taizhang.domain.registers.actions.steps.steps import take_step
-from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.voting.ballots import BallotQuestion, Marks
 from taizhang.modules.appraisal.actions.talks import TalkEntry, record_talk
@@ -197,11 +197,15 @@ def _ended_register(there: World) -> str:
 
 def _approved_change(there: World) -> str:
     """A request to merge the first branch into the second, which the street has approved."""
-    values = {"branch": there.cast.first.code, "into": there.cast.second.code, "reason": "党员人数不足。"}
-    entry = registers.entry(registers.register("branch-changes"), there.cast.first, change="merger", **values)
-    for step in ("requested", "approved"):
-        take_step(entry=entry, step=step, on=DAY, by=SEED)
-    return reverse("procedures:change", args=[entry.pk])
+
+    def make() -> Entry:
+        values = {"branch": there.cast.first.code, "into": there.cast.second.code, "reason": "党员人数不足。"}
+        entry = registers.entry(registers.register("branch-changes"), there.cast.first, change="merger", **values)
+        for step in ("requested", "approved"):
+            take_step(entry=entry, step=step, on=DAY, by=SEED)
+        return entry
+
+    return reverse("procedures:change", args=[there.once("approved_change", there.cast.first, make).pk])
 
 
 def _dues_sheet(there: World) -> str:
