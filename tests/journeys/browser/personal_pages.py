@@ -37,7 +37,7 @@ from tests.support.factories.duties import decision_duty, pack_draft
 from tests.support.factories.files.office_lists import LISTS
 from tests.support.factories.filling import BRANCHES, blank_form, upload
 from tests.support.factories.modules.elections import meeting
-from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.orgs import SEED
 from tests.support.factories.schemes import published
 from tests.support.scenarios.district import actor, gathering
 
@@ -200,9 +200,10 @@ def _approved_change(there: World) -> str:
 
     def make() -> Entry:
         values = {"branch": there.cast.first.code, "into": there.cast.second.code, "reason": "党员人数不足。"}
-        entry = registers.entry(registers.register("branch-changes"), there.cast.first, change="merger", **values)
+        day = date(2018, 5, 10)
+        entry = registers.entry(registers.register("branch-changes"), there.cast.first, day, change="merger", **values)
         for step in ("requested", "approved"):
-            take_step(entry=entry, step=step, on=DAY, by=SEED)
+            take_step(entry=entry, step=step, on=day, by=SEED)
         return entry
 
     return reverse("procedures:change", args=[there.once("approved_change", there.cast.first, make).pk])
