@@ -33,8 +33,10 @@ from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.steps import take_step, undo_step
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.periods import Period
+from taizhang.modules.learning.actions.invitations import enrol_people
 from tests.domain.refusals import refused
 from tests.support.factories import inspections, orgs, registers
+from tests.support.factories.modules import learning
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.api.programs import new, program_of
@@ -335,11 +337,13 @@ def test_a_split_is_undone_despite_an_earlier_record_and_what_followed_by_itself
     )
     Entry.objects.filter(pk=admission.pk).update(person=members[3])
     registers.step_taken(admission, "applied")
+    course = learning.course(town.street, DAY + timedelta(days=10))
+    [invitation] = enrol_people(course=course, people=[members[0].pk], by=SEED)
     before = read_tree()
     taken = split(entry)
     approve_records(submission_ids=[record.submission_id], by=actor(town.street_officer, SEED.at))
     branch = Organization.objects.get(code="N-1")
-    assert branch.register_entries.get() == admission
+    assert (branch.register_entries.get(), branch.course_invitations.get()) == (admission, invitation)
     later = actor(town.street_officer, SEED.at + timedelta(days=1))
     issue_duties(period=Period.parse("2018-M06"), on=later.on, by=system_actor(later.at))
     drop_duties(duties=list(branch.duties.exclude(standard=None)), because="不再适用", by=SEED)
@@ -348,6 +352,7 @@ def test_a_split_is_undone_despite_an_earlier_record_and_what_followed_by_itself
     undo_step(step=taken, because="日期有误", by=later)
     admission.refresh_from_db()
     assert (read_tree(), admission.organization, admission.moves.count()) == (before, town.first, 0)
+    assert town.first.course_invitations.get(answer="accepted") == invitation
     assert town.first.duties.unfinished(later.on).filter(source_id__in=admission.deadlines.values("pk")).count() == 1
 
 

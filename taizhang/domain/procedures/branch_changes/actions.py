@@ -136,6 +136,7 @@ def _restore_rows(rows: Changes, since: int, by: Actor) -> None:
     of_branch = {Organization._meta.label_lower, Placement._meta.label_lower}
     undo_changes({label: changes for label, changes in rows.items() if label not in of_branch}, since)
     relocate_entries_of(members, by)
+    tenures_ended.send(sender=Membership, people=members, by=by)  # What followed the members returns with them.
     delete_settled_duties(branch_ids, by)
     undo_changes({label: rows[label] for label in of_branch}, since)
 
