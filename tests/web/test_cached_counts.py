@@ -26,7 +26,7 @@ from tests.web.query_counts_helpers import grow
 
 pytestmark = pytest.mark.slow
 PROJECTS = "/registers/investment-projects/"
-REGISTER_PAGES = (PROJECTS, f"{PROJECTS}?turn=mine", f"{PROJECTS}?light=yellow", f"{PROJECTS}?view=chart")
+REGISTER_PAGES = (f"{PROJECTS}?turn=mine", PROJECTS, f"{PROJECTS}?light=yellow", f"{PROJECTS}?view=chart")
 LISTS = ("/people/", "/ledger/?view=duties", "/ledger/")
 FIGURES = "/overview/?view=figures"
 UNCHANGING = {"assessments_schemeversion"}  # A version that an assessment refers to is never edited.
@@ -87,14 +87,14 @@ def test_a_register_is_added_up_again_only_when_its_entries_changed(own_database
     browser = browser_of(cast.street_officer)
 
     def check_pages() -> bool:
-        """Compare the pages with uncached ones, and return whether the list added up its entries."""
+        """Compare the pages with uncached ones, and return whether any of them added up entries or log rows."""
         pages = []
         for counts in ({"BACKEND": "django.core.cache.backends.dummy.DummyCache"}, caching["counts"]):
             settings.CACHES = {**caching, "counts": counts}
             with CaptureQueriesContext(connection) as queries:
-                texts = [browser.get(PROJECTS).text]
+                texts = [browser.get(address).text for address in REGISTER_PAGES[1:]]
             has_added_up = any("SUM(" in query["sql"] and "registers_entry" in query["sql"] for query in queries)
-            texts += [browser.get(address).text for address in REGISTER_PAGES[1:]]
+            texts.append(browser.get(REGISTER_PAGES[0]).text)  # Any action can change whose turn it is.
             pages.append([ANEW.sub("", BADGE.sub("", text)) for text in texts])
         assert pages[0] == pages[1]
         return has_added_up
@@ -107,6 +107,8 @@ def test_a_register_is_added_up_again_only_when_its_entries_changed(own_database
     assert not check_pages()
     log_row(project)
     assert check_pages()
+    register_people(entries=[PersonEntry("何又来", cast.first, starts_on=FOUNDED)], by=SEED)
+    assert not check_pages()
     entry(projects, cast.street, name="物流园", tier="district", investment=5)
     assert check_pages()
 

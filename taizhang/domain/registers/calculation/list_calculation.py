@@ -3,13 +3,11 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
-from functools import partial
 from typing import Any
 
 from django.contrib.postgres.aggregates import ArrayAgg
 from django.db.models import Aggregate, Count, Max, Min, Sum
 
-from taizhang.core.cache import cached_as
 from taizhang.core.dimensions import build_filter
 from taizhang.domain.indicators.aggregation import TotalsByPath
 from taizhang.domain.indicators.calculation import Calculation
@@ -30,20 +28,16 @@ class ListCalculation(Calculation):
 
     `rows` must be annotated with their placements, and already be limited to what the user may see. Period locks are
     ignored. The resulting numbers link to the list itself, so callers must not use them to look up the rows counted.
-    Results are cached only if a `key` is given, which must capture everything that selects the entries.
     """
 
-    def __init__(self, rows: EntryQuerySet, on: date, key: tuple[object, ...] = ()) -> None:
+    def __init__(self, rows: EntryQuerySet, on: date) -> None:
         super().__init__(Viewer(None, on, on, ignores_locks=True), Placement(path=ROOT), by_place=True)
         self.area = EVERYWHERE
         self._rows = rows
-        self._key = key
 
     def add_up(self, selections: Sequence[Selection]) -> list[TotalsByPath]:
         """Return the totals of each selection by organisation path, with one query for each period."""
-        names = [(part.source.subject.code, part.source.extent, part.key) for part in selections]
-        calculate = partial(self._calculate, selections)
-        values = cached_as(("indicators of a list", self._key, names), calculate) if self._key else calculate()
+        values = self._calculate(selections)
         return [TotalsByPath(by_path, part.aggregate) for part, by_path in zip(selections, values, strict=True)]
 
     def _calculate(self, selections: Sequence[Selection]) -> list[dict[str, Any]]:

@@ -72,7 +72,8 @@ def load_stages(selection: EntrySelection) -> list[BoardColumn]:
 def _group_steps(selection: EntrySelection, *, by_stage: bool) -> list[tuple[BoardColumn, list[str]]]:
     """Return the board's columns without cards, each paired with the codes of the steps that it covers."""
     definition = selection.definition
-    counts = dict(selection.rows.order_by().values_list("step_then").annotate(count=Count("pk")))
+    by_step = selection.rows.order_by().values_list("step_then").annotate(count=Count("pk"))
+    counts = selection.cached(("entries by step",), lambda: dict(by_step))
     stage_of = map_stages(definition) if by_stage else {}
     groups = []
     if by_stage:

@@ -249,15 +249,21 @@ def build_charts(selection: EntrySelection) -> dict[str, Any]:
 
     The year comes from `?year=`, and defaults to the last one in which the logs have rows.
     """
-    request = selection.request
+    asked_year = selection.request.GET.get("year")
+    context = selection.cached(("charts", asked_year), lambda: _build_charts(selection, asked_year))
+    if context["years"]:
+        log_sealed_list_view(selection.request, selection.definition.code, selection.rows)
+    return context
+
+
+def _build_charts(selection: EntrySelection, asked_year: str | None) -> dict[str, Any]:
     logs = [log.code for log in selection.definition.logs.values() if list_numbers(log)]
     filled = _list_filled_months(selection, logs)
     years = sorted({row.month.year for row in filled})
     if not years:
         return {"charts": [], "years": []}
-    year = next((year for year in years if str(year) == request.GET.get("year")), years[-1])
-    log_sealed_list_view(request, selection.definition.code, selection.rows)
-    offices = _find_offices(request, {row.organization_id for row in filled})
+    year = next((year for year in years if str(year) == asked_year), years[-1])
+    offices = _find_offices(selection.request, {row.organization_id for row in filled})
     flow = build_flow(selection.definition)
     charts = []
     for log in logs:

@@ -46,7 +46,7 @@ from taizhang.web.registers.lists.filters import (
     select_text,
 )
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, identify_reader
+from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization
 
 BY_NUMBER = ("-year", "-serial")
 # Periods of these types sort by their stored value. Others sort by when they were added.
@@ -161,9 +161,13 @@ class EntrySelection:
     @cached_property
     def calculation(self) -> ListCalculation:
         """The calculation of the register's indicators over the filtered entries."""
-        query_string = self.filter.query_string(sort=None, columns=None)
-        key = (identify_reader(self.request), self.request.permission, self.definition.sha256, query_string)
-        return ListCalculation(self.rows, self.request.on, key)
+        return ListCalculation(self.rows, self.request.on)
+
+    def cached[T](self, key: tuple[object, ...], calculate: Callable[[], T]) -> T:
+        """Cache a result about the filtered entries for the user, until an action changes their `sources`."""
+        conditions = self.filter.query_string(sort=None, columns=None)
+        full_key = *key, self.definition.sha256, self.request.permission, conditions
+        return cached_for_user(self.request, full_key, calculate, self.sources)
 
     @cached_property
     def ranking(self) -> Ranking | None:
