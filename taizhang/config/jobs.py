@@ -36,6 +36,7 @@ from taizhang.domain.records.actions.facts import update_all_duties_from_facts
 from taizhang.domain.records.actions.issuing import issue_due_months
 from taizhang.domain.records.evidence.store import clear_abandoned
 from taizhang.domain.registers.actions.effects import postponed_turns
+from taizhang.domain.registers.actions.effects.outlooks import prepare_outlooks
 from taizhang.domain.registers.actions.upkeep import add_postponed_turns, refresh_registers
 from taizhang.domain.years.actions import announce_year_end
 from taizhang.modules.exams.actions.sittings import close_timed_out_sittings
@@ -76,8 +77,9 @@ def issue_duties(timestamp: int) -> None:
 
 @scheduled("15 16 * * *", queueing_lock="follow_registers")
 def update_registers(timestamp: int) -> None:
-    """Every night, update the names and working-day deadlines of register entries, and add missing automatic ones."""
+    """Every night, update the names, deadlines and outlooks of register entries, and add missing automatic ones."""
     refresh_registers(by=system_actor(now(), Channel.JOB))
+    prepare_outlooks(now().date())
 
 
 @scheduled("18 16 * * *", queueing_lock="follow_facts")

@@ -37,6 +37,7 @@ from taizhang.domain.orgs.actions.posts import OfficeEntry, appoint_people, open
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.orgs.models.person import Ground, Standing
+from taizhang.domain.registers.actions.effects.outlooks import recalculate_outlooks
 from taizhang.domain.registers.actions.upkeep import update_all_turns
 from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period
@@ -349,6 +350,7 @@ def load_second_part(*, in_use: bool) -> Steps:
     yield from run_in_parallel(*(run_steps(steps, in_use=in_use) for steps in share_stages(stages)))
     reports.end_met_demands()
     update_all_turns(by=BEFORE.later(datetime.combine(TODAY, time(0, 10), ZONE)))
+    recalculate_outlooks(TODAY)
     read_notices()
     trust_day(TODAY)  # This comes last, because the steps above act on earlier days.
 

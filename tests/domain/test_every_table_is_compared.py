@@ -11,7 +11,12 @@ from taizhang.core.tracking import tracked_tables
 
 CHAIN = "audit.AuditEntry"
 # The tables that are not tracked, by the key of the comparison that reads them.
-COMPARED = {"links": "socialaccount.SocialAccount", "rows": "audit.AuditDigest", "subjects": "audit.AuditSubject"}
+COMPARED = {
+    "links": "socialaccount.SocialAccount",
+    "outlooks": "registers.StoredOutlook",
+    "rows": "audit.AuditDigest",
+    "subjects": "audit.AuditSubject",
+}
 
 
 def list_unhashed(model: type[Model]) -> Iterator[str]:

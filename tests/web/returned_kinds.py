@@ -27,6 +27,7 @@ from taizhang.domain.registers.actions.entries.entries import change_entry
 from taizhang.domain.registers.actions.logs.reviews import return_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps import steps
+from taizhang.domain.registers.calculation.filters import filter_by_formula
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.drafting.actions import return_draft
 from taizhang.domain.registers.models import Entry
@@ -40,7 +41,6 @@ from taizhang.modules.dues.actions.remittances import decide_remittance
 from taizhang.modules.dues.models import Remittance
 from taizhang.modules.elections.actions.confirmation import return_election
 from taizhang.web.duties.labels import describe_state
-from taizhang.web.registers.lists.filters import keep_light
 from tests.support.factories import assignments, burden, cases, duties, inspections, register_drafts, registers
 from tests.support.factories.modules import dues, elections
 from tests.support.scenarios.district import actor, gathering
@@ -174,10 +174,11 @@ def step(town, text=REGISTER):
     registers.step_taken(entry, "begun")
     duty = Duty.objects.get(title__contains="完工")
     waiting = entry.steps_taken.active().filter(step="finished")
+    definition = entry.register.definition
 
     def is_overdue(on):
-        is_red = keep_light(Entry.objects.filter(pk=entry.pk), entry.register.definition, "red", on).exists()
-        return {is_red, load_states([entry], on)[0].light == "red", *ask_duty(duty, on)}
+        is_late = filter_by_formula(Entry.objects.filter(pk=entry.pk), definition, definition.lights["red"], on)
+        return {is_late.exists(), load_states([entry], on)[0].light == "red", *ask_duty(duty, on)}
 
     def take(by, because=""):
         return steps.take_step(entry=entry, step="finished", on=by.on, words=TYPED, because=because, by=by)

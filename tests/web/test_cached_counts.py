@@ -29,7 +29,8 @@ PROJECTS = "/registers/investment-projects/"
 REGISTER_PAGES = (f"{PROJECTS}?turn=mine", PROJECTS, f"{PROJECTS}?light=yellow", f"{PROJECTS}?view=chart")
 LISTS = ("/people/", "/ledger/?view=duties", "/ledger/")
 FIGURES = "/overview/?view=figures"
-UNCHANGING = {"assessments_schemeversion"}  # A version that an assessment refers to is never edited.
+# A version that an assessment refers to is never edited. Stored outlooks give the same result as their calculation.
+UNCHANGING = {"assessments_schemeversion", "registers_storedoutlook"}
 LONG_AGO = date(2018, 1, 31)
 
 

@@ -36,6 +36,7 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Organization, Person
+from taizhang.domain.registers.actions.effects.outlooks import recalculate_outlooks
 from taizhang.domain.registers.actions.upkeep import update_all_turns
 from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.definitions.reader.files import load_definition
@@ -143,6 +144,7 @@ def _fill(register: Register) -> None:
         cursor.execute(LOG_ROWS, [ROWS_EACH - 1])
     analyze(find_data_folder())
     update_all_turns(by=actor())
+    recalculate_outlooks(actor().on)
     analyze(find_data_folder())  # as the server does by itself within a minute
 
 

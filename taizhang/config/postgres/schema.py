@@ -44,6 +44,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     from taizhang.config.repairs.pending import note_pending_repairs, run_pending_repairs
     from taizhang.core.verification.digests import track_migration
     from taizhang.domain.registers.actions.effects.names import rename_entries
+    from taizhang.domain.registers.actions.effects.outlooks import recalculate_outlooks
     from taizhang.domain.registers.actions.upkeep import update_all_turns
     from taizhang.web.ui.clock import now
 
@@ -57,9 +58,10 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     with track_migration(now().date()):
         call_command("migrate", interactive=False, verbosity=verbosity)
     run_pending_repairs()
-    # The names and turns of entries are stored results of the code, which any version may calculate differently.
+    # Names, turns and outlooks of entries are stored results of the code, which any version may calculate differently.
     rename_entries(by=system_actor(now()))
     update_all_turns(by=system_actor(now()))
+    recalculate_outlooks(now().date())
     with connection.cursor() as cursor:
         cursor.execute("SELECT current_user")
         owner = cursor.fetchone()[0]

@@ -22,13 +22,18 @@ from django.db.models import Count
 
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.catalogue.year_end import EndingRegister
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.issuers import find_issuer
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.turns.outlook import MOST_RANKED, Outlook, is_watched, rank_entries
+from taizhang.domain.registers.turns.stored_outlooks import (
+    calculate_outlooks,
+    exclude_stored,
+    read_outlooks,
+    select_stored_outlooks,
+)
 from taizhang.domain.registers.versions.supplied import REPLACED, find_newer_supplied
 from taizhang.web.register_lookups import PUBLISH, REVEAL, WRITE, find_readable_entries
 from taizhang.web.registers.endings import load_year_ends
@@ -207,13 +212,15 @@ def _summarize_registers(request: PageRequest, registers: Sequence[Register]) ->
     last_year = request.on.year - 1
     live = (register for register in registers if register.withdrawn_at is None and register.ends_on.year >= last_year)
     watched = (register.code for register in live if register.readable and is_watched(register.definition))
-    # Ranking loads every entry, so a very large register is only counted.
+    # Ranking loads the outlook of every entry, so a very large register is only counted.
     ranked = [code for code in watched if 0 < counts.get(code, 0) <= MOST_RANKED]
-    states: defaultdict[str, list[EntryState]] = defaultdict(list)
-    entries = list(rows.filter(register_code__in=ranked).prefetch_related("register"))
-    for state in load_states(entries, request.on):
-        states[state.entry.register_code].append(state)
+    entries = rows.filter(register_code__in=ranked)
+    keys = defaultdict[str, list[UUID]](list)
+    for code, key in entries.values_list("register_code", "pk"):
+        keys[code].append(key)
+    stored = select_stored_outlooks(ranked if request.on == request.today else [], request.on)
+    outlooks = calculate_outlooks(exclude_stored(entries, stored), request.on) | read_outlooks(entries, stored)
     return {
-        code: RegisterSummary.of(count, rank_entries(states[code]), request.on, people)
+        code: RegisterSummary.of(count, rank_entries(keys[code], outlooks, request.on), request.on, people)
         for code, count, people in counted
     }

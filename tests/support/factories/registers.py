@@ -34,6 +34,7 @@ from taizhang.domain.registers.models import (
     Rollover,
     StepMeeting,
     StepTaken,
+    StoredOutlook,
     Turn,
     UncertainMatch,
 )
@@ -147,6 +148,11 @@ def rollover() -> Rollover:
 def turn() -> Turn:
     """The next step of an entry."""
     return Turn.objects.get(entry=step_taken().entry, kind="step")
+
+
+def stored_outlook() -> StoredOutlook:
+    """The light of a new entry."""
+    return entry().stored_outlooks.get()
 
 
 def admission_plan() -> AdmissionPlan:

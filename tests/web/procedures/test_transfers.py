@@ -31,7 +31,6 @@ from taizhang.domain.registers.turns.filters import is_turn_of
 from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.modules.dues.members import load_member
 from taizhang.web.procedures.transfers.lookups import get_received_step
-from taizhang.web.registers.lists.filters import keep_light
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import read_notices
 from tests.domain.registers.imports.offering import keys, offer, workbook
@@ -464,5 +463,5 @@ def test_a_receipt_and_a_payment_turn_yellow_after_30_days_in_review(transfers, 
             settings.TODAY = on = DAY + timedelta(days=days)
             [state] = load_states([case], on)
             assert state.light == colour and not any(state.logs.values())
-            assert keep_light(Entry.objects.filter(pk=case.pk), state.definition, colour, on).exists()
+            assert case in select(town.secretary, case.register, light=colour).rows
         assert f"“{name}”已等待审核31天" in browser_of(town.secretary).get(f"/registers/entries/{case.pk}/").text

@@ -17,12 +17,9 @@ from taizhang.domain.registers.calculation.operators import Built, SqlTemplate, 
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.definitions.reports import (
     find_beginning_step,
-    find_warning_end,
     is_continuous,
-    list_periodic_logs,
 )
 from taizhang.domain.registers.models import has_ended
-from taizhang.domain.registers.values.stored_forms import any_of
 from taizhang.kernel.period_kind import PeriodKind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.rules.formulas import DAY, FLAG
@@ -48,16 +45,6 @@ def select_missing(
 ) -> Built:
     """Return the SQL array of the ended periods between `since` and `until` for which `log` has no report."""
     return _select_owed(expressions, log, build_literal(min(expressions.on, until) + ONE_DAY, DAY), since)
-
-
-def match_overdue(expressions: EntryExpressions) -> Q:
-    """Return a filter for the entries with an overdue periodic report, whose warning light cannot be green."""
-    conditions = []
-    for log in list_periodic_logs(expressions.definition):
-        warning_end = build_literal(find_warning_end(expressions.definition, log, expressions.on), DAY)
-        before = Greatest(warning_end, _select_row_day(expressions, log, "-on"))
-        conditions.append(has_periods(_select_owed(expressions, log, before, date.min)))
-    return any_of(conditions)
 
 
 def has_periods(periods: Built) -> Q:

@@ -5,7 +5,6 @@ from datetime import date, datetime, timedelta
 from django.db.models import Q
 
 from taizhang.core.days import end_of_day
-from taizhang.domain.registers.models import LogRow, StepTaken
 
 LONGEST_REVIEW = timedelta(days=30)
 
@@ -19,10 +18,3 @@ def is_long_in_review(on: date) -> Q:
     """Build the condition that a step or log row has awaited review for too long at the end of the day `on`."""
     is_kept = Q(removed_at=None) | Q(removed_at__gte=end_of_day(on))
     return Q(is_kept, confirmed=False, at__lt=find_review_limit(on))
-
-
-def has_long_review(on: date) -> Q:
-    """Build the condition that an entry has a step or log row that has awaited review for too long."""
-    steps = StepTaken.objects.active(on).filter(is_long_in_review(on))
-    rows = LogRow.objects.filter(is_long_in_review(on))
-    return Q(pk__in=steps.values("entry")) | Q(pk__in=rows.values("entry"))

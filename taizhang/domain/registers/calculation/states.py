@@ -204,6 +204,11 @@ class EntryState:
         return [*steps, *self.long_waiting_rows]
 
     @property
+    def has_lost_meeting(self) -> bool:
+        """Whether the meeting of one of the entry's steps no longer has a valid record."""
+        return any(getattr(taken, "has_lost_meeting", False) for taken in self.steps)  # A new step lacks it.
+
+    @property
     def ending(self) -> str:
         """The reason why the entry was closed without a closing step, such as its person moving away, or ""."""
         return self.entry.find_ending(self.on)
@@ -253,8 +258,9 @@ class EntryState:
         if not lights or self.ending:
             return "green" if lights else ""
         warnings = (colour for colour, rule in lights.items() if rule.holds(self))
-        has_lost = any(getattr(taken, "has_lost_meeting", False) for taken in self.steps)  # A new step lacks it.
-        return next(warnings, "") or ("yellow" if has_lost or self.long_reviews or has_overdue(self) else "green")
+        if colour := next(warnings, ""):
+            return colour
+        return "yellow" if self.has_lost_meeting or self.long_reviews or has_overdue(self) else "green"
 
     def value(self, name: str) -> Value | None:
         """Return the value of the field `name`, or None if unknown. Calculated money is rounded to two decimals."""
@@ -505,7 +511,7 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
     sums = load_sums(recalled, on)
     plans = load_outdated_plans(recalled, on)
     needing_parent = {
-        entry.organization_id for entry, definition in recalled if _depends_on_parent(definition, steps[entry.pk])
+        entry.organization_id for entry, definition in recalled if depends_on_parent(definition, steps[entry.pk])
     }
     parent_kinds = _load_parent_kinds(needing_parent, on)
     definitions = {definition for _entry, definition in recalled}
@@ -549,7 +555,7 @@ def _load_steps(
     return steps, returned, proposals
 
 
-def _depends_on_parent(definition: RegisterDefinition, steps: Sequence[StepTaken]) -> bool:
+def depends_on_parent(definition: RegisterDefinition, steps: Sequence[StepTaken]) -> bool:
     """Return whether an entry still has a step ahead that applies only under certain kinds of parent organisation."""
     if definition.has_plain_order:
         return False
@@ -606,9 +612,13 @@ def iterate_states(entries: EntryQuerySet, on: date) -> Iterator[EntryState]:
 
 def load_working_days(definitions: Iterable[RegisterDefinition]) -> Calendar:
     """Return the holiday calendar if any of `definitions` counts working days, or else a plain week."""
-    steps = (step for definition in definitions for step in definition.steps.values())
-    times = (interval for step in steps for interval in (*step.intervals, step.listed_from) if interval)
-    return load_calendar(date.min, date.max) if any(interval.working_days for interval in times) else WEEK
+    return load_calendar(date.min, date.max) if any(map(counts_working_days, definitions)) else WEEK
+
+
+def counts_working_days(definition: RegisterDefinition) -> bool:
+    """Return whether any time limit or waiting period of a register depends on the holidays."""
+    times = (interval for step in definition.steps.values() for interval in (*step.intervals, step.listed_from))
+    return any(interval and interval.working_days for interval in times)
 
 
 def defer_states(entries: Sequence[Entry], on: date) -> Iterator[EntryState]:

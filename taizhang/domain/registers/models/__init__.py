@@ -1,7 +1,7 @@
 """The database models of registers.
 
 Begin with `Register`, a published definition, in `versions.py`, then `Entry`, `StepTaken` and `LogRow` in `entries.py`.
-`turns.py` stores the tasks that entries wait for.
+`turns.py` stores the tasks that entries wait for, and their outlooks.
 
 Other packages import the names in `__all__` from here, and a few others from `entries.py`, `meetings.py`, `moves.py`
 and `turns.py`.
@@ -28,7 +28,7 @@ from taizhang.domain.registers.models.entries import (
 )
 from taizhang.domain.registers.models.meetings import StepMeeting
 from taizhang.domain.registers.models.moves import EntryMove, MoveCause
-from taizhang.domain.registers.models.turns import Deadline, Turn, TurnKind
+from taizhang.domain.registers.models.turns import Deadline, StoredOutlook, Turn, TurnKind
 from taizhang.domain.registers.models.versions import Register, RegisterQuerySet, Rollover, RolloverOutcome
 
 __all__ = [
@@ -53,6 +53,7 @@ __all__ = [
     "RolloverOutcome",
     "StepMeeting",
     "StepTaken",
+    "StoredOutlook",
     "Turn",
     "TurnKind",
     "UncertainMatch",

@@ -1,4 +1,4 @@
-"""Models for what register entries wait for: deadlines of steps, and tasks (turns) for to-do lists."""
+"""Models for what register entries wait for: deadlines of steps, tasks (turns), and outlooks for lists."""
 
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
@@ -66,3 +66,27 @@ class Turn(BaseModel):
 
     def __str__(self) -> str:
         return f"{self.kind} {self.code}"
+
+
+class StoredOutlook(BaseModel):
+    """The warning light, next deadline and waiting period of a register entry on one day, stored for long lists.
+
+    These rows are derived from other rows. Read them only through `turns/stored_outlooks.py`, which knows when one is
+    valid.
+    """
+
+    entry = models.ForeignKey(Entry, models.CASCADE, related_name="stored_outlooks", db_index=False)
+    on = models.DateField()
+    basis = models.CharField(max_length=16)  # The hash of the rules from which the outlook was calculated.
+    light = models.CharField(max_length=6, blank=True)  # The colour of a warning, or "" without one.
+    due_on = models.DateField(null=True)
+    due_step = ArrayField(models.TextField())  # The Chinese and English labels of the step that is due.
+    possible_on = models.DateField(null=True)  # The day on which the waiting period is over.
+    possible_step = ArrayField(models.TextField())  # The labels of the step that waits.
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["entry", "on"], name="an_entry_has_one_outlook_a_day")]
+        indexes = [models.Index(fields=["on", "basis", "light", "due_on"], name="register_outlook_by_light")]
+
+    def __str__(self) -> str:
+        return f"{self.entry_id} {self.on}"

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
 
+from django.db.models import Q
+
 from taizhang.core.rule_files.wording import Wording
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end, find_steps_ahead
@@ -33,27 +35,63 @@ class Outlook:
     step: Wording | None = None
     wait: Wait | None = None
 
+    @property
+    def possible_on(self) -> date | None:
+        """The day on which the waiting period is over, or None without one."""
+        return self.wait.possible_on if self.wait else None
+
     def rank(self, on: date) -> tuple[int, date, date]:
         """Return a sort key that orders entries by urgency: by warning light, and then by date.
 
         The date is the deadline or the end of a waiting period. A waiting period never ranks ahead of a deadline within
         the next month.
         """
-        possible_on = self.wait.possible_on if self.wait else date.max
+        possible_on = self.possible_on or date.max
         day = min(self.due_on or date.max, max(possible_on, on + SOON))
         return WARNINGS.index(self.light) if self.light else len(WARNINGS), day, possible_on
 
-    def is_ready(self, on: date) -> bool:
-        """Return whether the entry's waiting period has ended by `on`, or ends within a month after it."""
-        return self.wait is not None and self.wait.possible_on <= on + SOON
-
     def is_late(self, on: date) -> bool:
         """Return whether the entry's next deadline is before `on`."""
-        return self.due_on is not None and self.due_on < on
+        return match_late(on).holds(self)
 
-    def is_soon(self, on: date) -> bool:
-        """Return whether the entry's next deadline is within a month from `on`."""
-        return self.due_on is not None and on <= self.due_on <= on + SOON
+
+@dataclass(frozen=True, slots=True)
+class OutlookRange:
+    """A condition that one attribute of an `Outlook`, or that column of a `StoredOutlook`, lies within two bounds."""
+
+    attribute: str
+    least: date | str
+    most: date | str
+
+    def holds(self, outlook: Outlook) -> bool:
+        """Return whether a calculated outlook meets the condition."""
+        value = getattr(outlook, self.attribute)
+        return value is not None and self.least <= value <= self.most
+
+    def build_filter(self) -> Q:
+        """Return the condition as a filter of stored outlooks."""
+        return Q(**{f"{self.attribute}__range": (self.least, self.most)})
+
+
+def match_light(colour: str) -> OutlookRange:
+    """Build the condition that an entry's light has `colour`."""
+    warning = "" if colour == "green" else colour
+    return OutlookRange("light", warning, warning)
+
+
+def match_late(on: date) -> OutlookRange:
+    """Build the condition that an entry's next deadline is before `on`."""
+    return OutlookRange("due_on", date.min, on - timedelta(days=1))
+
+
+def match_soon(on: date) -> OutlookRange:
+    """Build the condition that an entry's next deadline is within a month from `on`."""
+    return OutlookRange("due_on", on, on + SOON)
+
+
+def match_ready(on: date) -> OutlookRange:
+    """Build the condition that an entry's waiting period has ended by `on`, or ends within a month after it."""
+    return OutlookRange("possible_on", date.min, on + SOON)
 
 
 def has_deadlines(definition: RegisterDefinition) -> bool:
@@ -101,8 +139,10 @@ def find_outlook(state: EntryState) -> Outlook:
     return Outlook(warning, deadline[0], deadline[1].label, wait) if deadline else Outlook(warning, wait=wait)
 
 
-def rank_entries(states: Iterable[EntryState]) -> Mapping[UUID, Outlook]:
-    """Return the `Outlook` of each entry with a warning, deadline or waiting period, by ID, the most urgent first."""
-    outlooks = ((state, find_outlook(state)) for state in states)
-    ranked = [(outlook.rank(state.on), state.entry.pk, outlook) for state, outlook in outlooks if outlook != Outlook()]
-    return {key: outlook for _rank, key, outlook in sorted(ranked, key=lambda row: row[0])}
+def rank_entries(keys: Iterable[UUID], outlooks: Mapping[UUID, Outlook], on: date) -> Mapping[UUID, Outlook]:
+    """Return the outlooks of those entries `keys` that have a warning, deadline or waiting period, by ID.
+
+    The most urgent comes first, and equally urgent ones keep the order of `keys`.
+    """
+    notable = [key for key in keys if outlooks.get(key, Outlook()) != Outlook()]
+    return {key: outlooks[key] for key in sorted(notable, key=lambda key: outlooks[key].rank(on))}

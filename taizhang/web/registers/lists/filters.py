@@ -29,22 +29,17 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL, FINISHED, filter_by_stage, map_stages
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
-from taizhang.domain.registers.calculation.filters import filter_by_formula
-from taizhang.domain.registers.calculation.gap_expressions import match_overdue
-from taizhang.domain.registers.calculation.long_reviews import has_long_review
-from taizhang.domain.registers.calculation.lost_meetings import has_lost_meeting, watches_meetings
 from taizhang.domain.registers.calculation.past_values import VALUES_THEN
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
 from taizhang.domain.registers.definitions.people import moves_with_person
 from taizhang.domain.registers.definitions.reader.values import MEASURED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.definitions.reports import list_periodic_logs
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.imports.tables.exports import STAGE, TURN
-from taizhang.domain.registers.models import EntryQuerySet, StepTaken, has_ended
+from taizhang.domain.registers.models import EntryQuerySet, StepTaken
 from taizhang.domain.registers.turns.filters import is_in_review, is_returned, is_turn_of
-from taizhang.domain.registers.turns.outlook import WARNINGS, has_deadlines, has_waits
+from taizhang.domain.registers.turns.outlook import has_deadlines, has_waits
 from taizhang.domain.registers.values.search import match_text
 from taizhang.domain.registers.values.stored_forms import any_of, cast_readable
 from taizhang.domain.registers.values.units import is_summable, label_with_unit
@@ -339,29 +334,3 @@ def keep_by_steps(rows: EntryQuerySet, chosen: EntryFilter, on: date) -> EntryQu
     if chosen.not_taken:
         rows = rows.exclude(pk__in=steps.filter(step=chosen.not_taken))
     return rows
-
-
-def keep_light(rows: EntryQuerySet, definition: RegisterDefinition, colour: str, on: date) -> EntryQuerySet:
-    """Filter `rows` to the entries whose warning light has `colour` on the day `on`.
-
-    An entry that meets the rules of both red and yellow counts only as red.
-    """
-    rules = definition.lights
-    if not rules:
-        return rows if colour == "green" else rows.none()
-    # Red is examined before yellow. The entries of each are removed from `rows`, so the green ones remain.
-    for warning in WARNINGS:
-        running = rows.exclude(has_ended(on))
-        warned = filter_by_formula(running, definition, rules[warning], on) if warning in rules else rows.none()
-        if warning == "yellow":
-            warned = running.filter(Q(pk__in=warned.values("pk")) | has_long_review(on))
-        if warning == "yellow" and list_periodic_logs(definition):
-            # An overdue report turns the light yellow too.
-            warned = running.filter(Q(pk__in=warned.values("pk")) | match_overdue(EntryExpressions(definition, on)))
-        if warning == "yellow" and watches_meetings(definition):
-            lost = StepTaken.objects.active(on).filter(has_lost_meeting(on))
-            warned = running.filter(Q(pk__in=warned.values("pk")) | Q(pk__in=lost.values("entry")))
-        if warning == colour:
-            return warned
-        rows = rows.exclude(pk__in=warned.values("pk"))
-    return rows if colour == "green" else rows.none()

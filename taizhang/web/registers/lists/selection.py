@@ -3,30 +3,49 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
+from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
-from django.db.models import Exists, F, Func, IntegerField, JSONField, Max, Q, TextField, UUIDField, Value
+from django.db.models import Exists, F, Func, IntegerField, JSONField, Max, Q, QuerySet, TextField, UUIDField, Value
 from django.db.models.functions import Coalesce
 from django.utils.functional import cached_property
 
 from taizhang.core.cache import Sources
+from taizhang.core.database.bulk import uuid_array
 from taizhang.core.language import active_language
+from taizhang.core.statements import bind_keys
 from taizhang.domain.registers.calculation.cache_sources import ALL_DATA, find_entry_sources
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
 from taizhang.domain.registers.calculation.filters import filter_by_formula
 from taizhang.domain.registers.calculation.list_calculation import ListCalculation
 from taizhang.domain.registers.calculation.operators import SqlTemplate
 from taizhang.domain.registers.calculation.past_values import VALUES_THEN, annotate_past, select_values
-from taizhang.domain.registers.calculation.states import EntryState, iterate_states, load_states
+from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import REFERENCES
 from taizhang.domain.registers.definitions.people import is_about_absences
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.models import Entry, EntryQuerySet, StoredOutlook
 from taizhang.domain.registers.procedure import Procedure, find_procedure
-from taizhang.domain.registers.turns.outlook import MOST_RANKED, WARNINGS, Outlook, is_watched, rank_entries
+from taizhang.domain.registers.turns.outlook import (
+    MOST_RANKED,
+    Outlook,
+    OutlookRange,
+    is_watched,
+    match_late,
+    match_light,
+    match_ready,
+    match_soon,
+    rank_entries,
+)
+from taizhang.domain.registers.turns.stored_outlooks import (
+    calculate_outlooks,
+    exclude_stored,
+    read_outlooks,
+    select_stored_outlooks,
+)
 from taizhang.domain.registers.values.stored_forms import any_of
 from taizhang.web.register_lookups import VIEW
 from taizhang.web.registers.entries.decisions import conceal_decisions
@@ -40,7 +59,6 @@ from taizhang.web.registers.lists.filters import (
     EntryFilter,
     build_filter,
     keep_by_steps,
-    keep_light,
     keep_marked,
     keep_turn,
     select_text,
@@ -72,7 +90,6 @@ class EntrySelection:
         self.request = request
         self.definition = definition
         self.filter = self.build_filter_class().from_query(request.GET)
-        self.states: dict[UUID, EntryState] = {}  # The states that this request has already loaded for the ranking.
         self.reached = annotate_past(visible, definition, request.on, request.today)
         self.path = ""  # The tree path of the organisation chosen in the filter.
         if self.filter.organization:
@@ -183,18 +200,34 @@ class EntrySelection:
     def _rank(self) -> Ranking | None:
         if self.reached.order_by()[MOST_RANKED:].exists():
             return None
-        entries = list(self.reached.order_by(*BY_NUMBER))
-        self.states = {state.entry.pk: state for state in load_states(entries, self.request.on)}
-        people = len({entry.person_id or entry.pk for entry in entries})
+        entries = dict(self.reached.order_by(*BY_NUMBER).values_list("pk", "person"))
+        people = len({person_id or key for key, person_id in entries.items()})
         if is_about_absences(self.definition):
             people = self.reached.aggregate(people=count_people([self.definition], self.request.on))["people"]
-        return Ranking(len(entries), rank_entries(self.states.values()), people)
+        outlooks = self._calculated_outlooks | read_outlooks(self.reached, self._stored_outlooks)
+        return Ranking(len(entries), rank_entries(entries, outlooks, self.request.on), people)
+
+    @cached_property
+    def _stored_outlooks(self) -> QuerySet[StoredOutlook]:
+        """The register's valid stored outlooks. A past day has none."""
+        is_today = self.request.on == self.request.today
+        return select_stored_outlooks([self.definition.code] if is_today else [], self.request.on)
+
+    @cached_property
+    def _calculated_outlooks(self) -> dict[UUID, Outlook]:
+        """The outlooks of those entries of the chosen organisation that have no stored one."""
+        missing = sorted(exclude_stored(self.reached, self._stored_outlooks).values_list("pk", flat=True))
+        if not missing:
+            return {}
+        calculate = partial(calculate_outlooks, Entry.objects.filter(pk__in=bind_keys(missing)), self.request.on)
+        key = "outlooks", self.definition.code, self.filter.organization
+        # The nightly job changes which entries are missing, without an action.
+        version = sha256(uuid_array(missing).encode()).hexdigest()
+        return cached_for_user(self.request, key, calculate, self._entry_sources, version)
 
     def load_states(self, entries: Sequence[Entry]) -> list[EntryState]:
-        """Return the states of `entries` with pending decisions concealed, reusing those loaded for the ranking."""
-        is_loaded = all(entry.pk in self.states for entry in entries)
-        states = [self.states[entry.pk] for entry in entries] if is_loaded else load_states(entries, self.request.on)
-        return conceal_decisions(self.request, states)
+        """Return the states of `entries` with pending decisions concealed."""
+        return conceal_decisions(self.request, load_states(entries, self.request.on))
 
     def rank(self, rows: EntryQuerySet) -> tuple[EntryQuerySet, tuple[str, ...]]:
         """Return `rows` annotated for sorting, and the arguments for `order_by`.
@@ -215,17 +248,18 @@ class EntrySelection:
         return rows.annotate(urgency=urgency), ("urgency", *order)
 
     def _keep_light(self, rows: EntryQuerySet, colour: str) -> EntryQuerySet:
-        if colour not in WARNINGS or self.ranking is None:
-            return keep_light(rows, self.definition, colour, self.request.on)
-        return self._keep(rows, lambda outlook: outlook.light == colour)
+        return self._keep(rows, match_light(colour))
 
     def _keep_due(self, rows: EntryQuerySet, when: str) -> EntryQuerySet:
-        test = {LATE: Outlook.is_late, SOON: Outlook.is_soon, READY: Outlook.is_ready}.get(when)
-        return rows.none() if test is None else self._keep(rows, lambda outlook: test(outlook, self.request.on))
+        match = {LATE: match_late, SOON: match_soon, READY: match_ready}.get(when)
+        return rows.none() if match is None else self._keep(rows, match(self.request.on))
 
-    def _keep(self, rows: EntryQuerySet, test: Callable[[Outlook], bool]) -> EntryQuerySet:
-        outlooks = self.ranking.outlooks if self.ranking else rank_entries(iterate_states(rows, self.request.on))
-        return rows.filter(pk__in=[key for key, outlook in outlooks.items() if test(outlook)])
+    def _keep(self, rows: EntryQuerySet, condition: OutlookRange) -> EntryQuerySet:
+        """Filter `rows` to the entries whose outlook, stored or calculated, meets `condition`."""
+        stored = self._stored_outlooks.filter(condition.build_filter()).values("entry")
+        keys = [key for key, outlook in self._calculated_outlooks.items() if condition.holds(outlook)]
+        calculated = Entry.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk")
+        return rows.filter(pk__in=stored.union(calculated, all=True))
 
 
 def _find_concealed(request: PageRequest, definition: RegisterDefinition, rows: EntryQuerySet) -> dict[str, Any]:

@@ -21,7 +21,6 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.kernel.periods import Period
 from taizhang.packs import REGISTERS
-from taizhang.web.registers.lists.filters import keep_light
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state
 from tests.support.factories.orgs import DAY, SEED, street
@@ -49,7 +48,6 @@ def read_missing(entry: Entry, on: date = DAY) -> tuple[list[int], str]:
     rows = Entry.objects.filter(pk=entry.pk)
     days = rows.values_list(select_missing(EntryExpressions(known.definition, on), log), flat=True).get()
     assert sorted(days) == [period.first for period in periods]
-    assert keep_light(rows, known.definition, known.light, on).exists()
     return [period.number for period in periods], known.light
 
 

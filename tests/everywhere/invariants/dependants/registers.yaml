@@ -11,6 +11,8 @@
 - references: [registers.Deadline.entry, registers.StepTaken.entry, registers.Turn.entry]
   reason: Every removal passes mark_entries_removed, which ends the deadlines and the waiting steps. Turns are
     calculated again after each action, for active entries only.
+- references: [registers.StoredOutlook.entry]
+  reason: Every action that changes an entry replaces them, and stores none for a removed entry.
 - references: [registers.Participation.row]
   reason: take_effect deletes them with their row, and mark_entries_removed with their entry.
 - references: [registers.StepTaken.reopens]

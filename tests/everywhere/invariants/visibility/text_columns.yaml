@@ -85,6 +85,7 @@ codes:
   registers.AdmissionPlan: register_code
   registers.Deadline: step
   registers.Turn: register_code path roles code
+  registers.StoredOutlook: basis light due_step possible_step
   archives.Archive: book_period book_ending rights
   years.YearEndDecision: code
   appraisal.MemberMark: period measure

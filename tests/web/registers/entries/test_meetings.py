@@ -18,12 +18,10 @@ from taizhang.domain.registers.actions.steps.occasions import find_meeting_doubt
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.reader.files import parse_definition
-from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.steps.meetings.changes import load_meetings
 from taizhang.domain.registers.steps.meetings.choices import Occasion, RecordChoice
 from taizhang.domain.registers.steps.meetings.facts import MeetingCount, find_failure, read_count
 from taizhang.kernel.errors import Refused
-from taizhang.web.registers.lists.filters import keep_light
 from tests.domain.refusals import refused as refused_with
 from tests.domain.registers.offices import acting, standing
 from tests.everywhere.refusals.speech import refused_in_chinese
@@ -34,6 +32,7 @@ from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
 from tests.web.api.programs import new, problem, program_of
 from tests.web.registers.helpers import at, said
+from tests.web.registers.lookup_helpers import select
 from tests.web.registers.papers_helpers import download
 
 pytestmark = pytest.mark.slow
@@ -164,9 +163,8 @@ def test_the_keeper_is_told_as_long_as_the_record_does_not_support_the_step(vill
 def test_a_matter_is_not_green_while_the_record_of_its_meeting_is_withdrawn(village, town):
     def read_light():
         [state] = load_states([village.matter], DAY)
-        colours = [
-            colour for colour in ("green", "yellow") if keep_light(Entry.objects.all(), state.definition, colour, DAY)
-        ]
+        register = village.matter.register
+        colours = [colour for colour in ("green", "yellow") if select(town.secretary, register, light=colour).rows]
         is_marked = "tz-step-is-false" in browser_of(town.secretary).get(at("entry", village.matter.pk)).text
         return state.light, colours, is_marked
 

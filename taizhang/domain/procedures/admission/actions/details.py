@@ -31,6 +31,7 @@ from taizhang.domain.procedures.admission.actions.applicants import lock_known
 from taizhang.domain.procedures.admission.applicants import KnownPerson, build_second_case_refusal, is_about_applicants
 from taizhang.domain.procedures.admission.person_fields import EMPTY, NUMBER, TYPES, read_details, write_details
 from taizhang.domain.procedures.changes import ActionChanges
+from taizhang.domain.registers.actions.effects.turns import store_turns
 from taizhang.domain.registers.actions.entries.entries import record_corrections
 from taizhang.domain.registers.calculation.endings import DUPLICATE, is_open
 from taizhang.domain.registers.catalogue.versions import attach_versions
@@ -198,3 +199,5 @@ def _correct_entries(changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> No
         because = in_site_language(N_("The details of the person were changed"))
         corrections = record_corrections(list(rows.prefetch_related("register")), changes, by, by, because)
         entries_corrected.send(sender=Entry, corrections=corrections, by=by)
+        # The turns and outlooks of the action's entries were stored before these corrections.
+        store_turns(Entry.objects.filter(pk__in=bind_keys(changes.keys())), by.on)

@@ -16,6 +16,7 @@ from taizhang.core.statements import bind_keys
 from taizhang.core.tracking import Changes, find_handed_over, hand_over
 from taizhang.domain.orgs.waiting import READDRESS
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, update_duties
+from taizhang.domain.registers.actions.effects.outlooks import replace_outlooks
 from taizhang.domain.registers.actions.effects.postponed_turns import postpone_turns
 from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.calculation.states import BATCH, EntryState, load_states
@@ -31,6 +32,7 @@ from taizhang.domain.registers.models import (
     Turn,
 )
 from taizhang.domain.registers.steps.refusals import find_open_refusal
+from taizhang.domain.registers.turns.stored_outlooks import stores_outlooks
 from taizhang.domain.registers.turns.turns import calculate_turns
 from taizhang.domain.reviews.models import Submission
 
@@ -40,17 +42,22 @@ CONTENT = attrgetter(*(field.attname for field in Turn._meta.concrete_fields if 
 
 
 def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> set[UUID]:
-    """Update the turns (who must act next) of all entries that an action changed, and return their ids.
+    """Update the turns (who must act next) and outlooks of all entries that an action changed, and return their ids.
 
     A large import may leave those of its new entries to a job.
     """
     on = notes[-1].by.on
-    keys = {str(key) for key in (*_list_written(changes), *_list_readdressed(notes))}
+    written = set(map(str, _list_written(changes)))
+    keys = written | set(map(str, _list_readdressed(notes)))
     if Rollover._meta.db_table in changes:
         keys.update(map(str, Entry.objects.filter(opened_on__year__lt=on.year).values_list("pk", flat=True)))
     cached_state = find_handed_over(changes, *STATE_SOURCES)
     for batch in _split(map(UUID, keys - postpone_turns(changes, notes))):
-        _store(batch, _load(batch, on, cached_state if isinstance(cached_state, EntryState) else None), on)
+        states = _load(batch, on, cached_state if isinstance(cached_state, EntryState) else None)
+        _store(batch, states, on)
+        # The other entries are not locked, and their outlooks stay the same.
+        changed = {key for key in batch if str(key) in written}
+        replace_outlooks(changed, (state for state in states if state.entry.pk in changed))
     return set(map(UUID, keys))
 
 
@@ -59,7 +66,7 @@ def hand_over_state(state: EntryState) -> None:
 
     The cached state is discarded if a step or a log row changes afterwards.
     """
-    if not state.definition.has_outside_values:
+    if not (state.definition.has_outside_values or state.outdated_plans):
         hand_over(state, *STATE_SOURCES)
 
 
@@ -83,10 +90,12 @@ def update_turns(entries: EntryQuerySet, by: Actor) -> int:
 
 
 def store_turns(entries: EntryQuerySet, on: date) -> int:
-    """Calculate and store the turns (who must act next) of `entries`, and return the number of these entries."""
+    """Store the turns (who must act next) and outlooks of `entries`, and return the number of these entries."""
     keys = _lock_free(entries)
     for batch in _split(keys):
-        _store(batch, _load(batch, on), on)
+        states = _load(batch, on)
+        _store(batch, states, on)
+        replace_outlooks(batch, states)
     return len(keys)
 
 
@@ -123,14 +132,18 @@ def _can_have_turns(register: Register) -> bool:
     return bool(definition and (definition.steps or definition.logs))
 
 
+def _is_calculated(register: Register) -> bool:
+    return _can_have_turns(register) or stores_outlooks(register.readable)
+
+
 def _load(keys: list[UUID], on: date, cached_state: EntryState | None = None) -> list[EntryState]:
-    """Load the states of the register entries with the ids `keys`, skipping those that cannot have pending tasks.
+    """Load the states of the register entries with the ids `keys`, skipping those without tasks or a light.
 
     `cached_state` is reused if its entry is the only one to load.
     """
     entries = Entry.objects.filter(pk__in=bind_keys(keys), opened_on__lte=on).active().order_by()
     rows = entries.annotate(has_rollover=Exists(Rollover.objects.all()))
-    eligible = [entry for entry in attach_versions(rows) if _can_have_turns(entry.register)]
+    eligible = [entry for entry in attach_versions(rows) if _is_calculated(entry.register)]
     if any(row.has_rollover and row.opened_on.year < on.year for row in rows):
         listed = set(entries.listed(on).values_list("pk", flat=True))
         eligible = [entry for entry in eligible if entry.pk in listed]
@@ -144,7 +157,7 @@ def _load(keys: list[UUID], on: date, cached_state: EntryState | None = None) ->
 
 
 def _store(keys: list[UUID], states: Sequence[EntryState], on: date) -> None:
-    unsettled = [state for state in states if not _is_settled(state)]
+    unsettled = [state for state in states if _can_have_turns(state.entry.register) and not _is_settled(state)]
     missing = {_describe(turn): turn for turn in calculate_turns(unsettled, on)}
     stored = Turn.objects.filter(entry__in=bind_keys(keys))
     outdated = [turn.pk for turn in stored if missing.pop(_describe(turn), None) is None]
