@@ -175,6 +175,11 @@ class EntrySelection:
         """The entries that meet all conditions of the filter."""
         return self.filter.apply(self.candidates)
 
+    @property
+    def is_long(self) -> bool:
+        """Whether so many entries meet the filter that counting and adding them up keeps the user waiting."""
+        return self.ranking is None and self.cached(("is long",), lambda: self.rows.order_by()[MOST_RANKED:].exists())
+
     @cached_property
     def calculation(self) -> ListCalculation:
         """The calculation of the register's indicators over the filtered entries."""

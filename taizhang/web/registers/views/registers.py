@@ -1,5 +1,6 @@
 """The list of registers, and the pages that show a register's entries as a list, board, timeline or charts."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.http import HttpResponse, HttpResponseBase
@@ -44,6 +45,7 @@ from taizhang.web.registers.lists.timeline import build_timeline
 from taizhang.web.registers.procedure_pages import find_pages, select_entries
 from taizhang.web.registers.revealing import may_disclose
 from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.paging import Slice
 from taizhang.web.ui.lists.views import FILE_FORMATS, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -119,11 +121,15 @@ def find_listed_entries(request: PageRequest, definition: RegisterDefinition, ro
 def _render_entries(
     request: PageRequest, register: Register, selection: EntrySelection, context: dict[str, Any]
 ) -> HttpResponseBase:
-    """Render a register's list of entries as a page, a print view or a workbook, according to `?format=`."""
+    """Render a register's list of entries as a page, a print view or a workbook, according to `?format=`.
+
+    The page of a long list shows its rows first, and then requests its chips and totals. `?all=1` shows all at once.
+    """
     definition = register.definition
     output_format = request.GET.get("format")
     keepers = find_keepers(request, definition)
-    if output_format not in FILE_FORMATS:
+    is_page = output_format not in FILE_FORMATS
+    if is_page:
         may_add = bool(keepers) and _is_open(request, register)
         may_begin = may_add and select_completable(request, definition, keepers)
         form_url = find_form_url(request, register.code) if may_begin else ""
@@ -135,17 +141,29 @@ def _render_entries(
         context |= _describe_list(request, register, selection)
     listed: list[Entry] = []
     listing, rows = build_listing(selection, listed, context)
+    if is_page and request.headers.get("HX-Target") == "totals":
+        listing = replace(listing, template="registers/lists/counts.html", find_page=lambda *_rows: Slice([], "", ""))
+        context |= _describe_totals(selection)
+    elif is_page and "all" not in request.GET and selection.is_long:
+        listing = replace(listing, chips=())
+        context["counts_later"] = True
+    elif is_page:
+        context |= _describe_totals(selection)
     options = list_options(definition, keepers, selection.periods, selection.filter.task)
     response = render_list(request, listing, selection.filter, rows, options=options, context=context)
     log_sealed_views(request, listed)
     return response
 
 
+def _describe_totals(selection: EntrySelection) -> dict[str, Any]:
+    totals, faults = add_up_list(selection)
+    return {"totals": totals, "faults": [fault.sentence(gettext) for fault in faults]}
+
+
 def _describe_list(request: PageRequest, register: Register, selection: EntrySelection) -> dict[str, Any]:
-    """Return the context for the parts of a register's list page around the rows, such as totals and notices."""
+    """Return the context for the parts of a register's list page around the rows, such as its notices."""
     definition = register.definition
     ranking = selection.ranking
-    totals, faults = add_up_list(selection)
     year_ends = load_year_ends(request, [register])
     return {
         "year_ends": year_ends,
@@ -161,8 +179,6 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
         "fields": {name_column(code, definition): field for code, field in definition.fields.items()},
         "is_named_by_key": is_named_by_key(definition),
         "quantities": {code: find_quantity(field, definition) for code, field in definition.fields.items()},
-        "totals": totals,
-        "faults": [fault.sentence(gettext) for fault in faults],
         **find_pages(definition).describe_list(selection, register),
     }
 

@@ -363,7 +363,7 @@ def _tools(
     def summarize() -> tuple[list[Count], Summary | None]:
         return count_rows(of_sources), _summarize(listing, asked, rows)
 
-    key = "list", saved_filters.address, saved_filters.query
+    key = "list", saved_filters.address, saved_filters.query, bool(chips)
     counted, summary = cached_for_user(request, key, summarize, listing.sources) if listing.cached else summarize()
     counts = dict(zip(of_sources, counted, strict=True))
     if of_all_data:

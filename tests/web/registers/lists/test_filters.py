@@ -3,12 +3,15 @@
 from datetime import date
 
 import pytest
+from lxml import html
 
 from taizhang.domain.registers.models import Turn, TurnKind
 from taizhang.web.registers.lists import selection
 from taizhang.web.registers.lists.row_notes import describe_exported_turns
+from taizhang.web.ui.lists.filter_bar import SHORT_LIST
 from tests.support.factories.orgs import DAY, NOW
 from tests.support.factories.registers import as_imported, entry
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import APRIL, MAY, publish
 from tests.web.registers.lookup_helpers import name_all, publish_wells, select, store_entry, store_step
 
@@ -69,6 +72,26 @@ def test_the_worse_light_hides_the_other_and_an_ended_entry_has_none(town, wells
     store_entry(wells, town.street, "ended", {"depth": 901}, ending="duplicate", ended_on=DAY, ended_at=NOW)
     for light, names in (("red", {"red"}), ("yellow", {"yellow"}), ("green", {"green", "ended"})):
         assert name_all(select(town.street_officer, wells, light=light).rows) == names
+
+
+def test_a_long_list_shows_its_rows_first_and_then_its_chips_and_totals(town, wells, monkeypatch):
+    monkeypatch.setattr(selection, "MOST_RANKED", 1)
+    entry(wells, town.first, name="东井", cost=700)
+    for number in range(SHORT_LIST):
+        store_entry(wells, town.first, f"西井{number}", {"cost": "1"})
+    browser = browser_of(town.secretary)
+
+    def read(address: str, **headers: str) -> tuple[bool, list[str], list[str]]:
+        page = html.fromstring(browser.get(address, headers=headers).text)
+        numbers = page.xpath("//*[@id='filter-chips']//b/text()"), page.xpath("//*[@class='tz-entries-sum']/b/text()")
+        return "东井" in page.text_content(), *numbers
+
+    [later] = html.fromstring(browser.get("/registers/wells/").text).xpath("//*[@id='totals']")
+    chips, totals = [f"{SHORT_LIST + 1}", "1"], [f"{700 + SHORT_LIST}元"]
+    assert read("/registers/wells/") == (True, [], [])
+    assert read(later.get("hx-get"), HX_Target=later.get("id")) == (False, chips, totals)
+    assert read(f"/registers/wells/{later.find('.//a').get('href')}") == (True, chips, totals)
+    assert read("/registers/wells/?q=东井")[2] == ["700元"]
 
 
 def test_a_list_is_narrowed_to_the_readers_turns_or_to_what_was_returned(town, wells):
