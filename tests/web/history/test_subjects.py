@@ -63,6 +63,7 @@ TOLD_ELSEWHERE = {
     "a collection of dues": ("payment",),
     "a report": ("reportfile", "reportstep", "citation", "keyitem"),
     "an entry of a register, a channel": ("participation", "layout", "rollover", "turn", "subscription"),
+    "the entry from which it is calculated": ("storedoutlook",),
     "the entry that moved": ("entrymove",),
     "a step of an entry": ("stepmeeting",),
     "a register of applicants": ("admissionplan", "uncertainmatch"),

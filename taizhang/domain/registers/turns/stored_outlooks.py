@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable, Iterator
 from datetime import date
 from functools import lru_cache
 from hashlib import sha256
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from django.db.models import Exists, OuterRef, QuerySet
 
@@ -81,6 +81,7 @@ def build_stored_outlooks(states: Iterable[EntryState]) -> Iterator[StoredOutloo
     for state in filter(_can_be_stored, states):
         outlook = find_outlook(state)
         yield StoredOutlook(
+            id=uuid5(state.entry.pk, state.on.isoformat()),  # Undoing an action then restores the very same row.
             entry_id=state.entry.pk,
             on=state.on,
             basis=_hash_basis(state.definition, state.last_on, state.calendar),
