@@ -24,7 +24,8 @@ PRINTED = sorted(printed.id for printed in printed_figures())
 
 
 def test_the_page_is_that_of_the_list():
-    assert article_systems.PAGE.read_text("utf-8") == article_systems.build_page()
+    for language, page in article_systems.PAGES.items():
+        assert page.read_text("utf-8") == article_systems.build_page(language)
 
 
 def test_every_address_is_a_page_or_a_supplied_register():

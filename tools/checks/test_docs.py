@@ -17,6 +17,7 @@ from tools.dev.start import COMMANDS
 
 ROOT = Path(__file__).resolve().parents[2]
 INDEX = ROOT / "docs" / "README.md"
+INDEXES = [*INDEX.parent.glob("README*.md"), *INDEX.parent.glob("operations*.md")]
 OPERATING = ROOT / "docs" / "operating"
 RESULTS = ROOT / "tools" / "bench" / "RESULTS.md"
 DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), RESULTS])
@@ -74,8 +75,7 @@ def test_every_link_leads_somewhere(path):
 
 
 def test_the_index_lists_every_page():
-    items = re.findall(r"^\* .+", read(INDEX), re.MULTILINE)
-    listed = {(INDEX.parent / link).resolve() for item in items for link in links(item)}
+    listed = {(INDEX.parent / link).resolve() for index in INDEXES for link in links(read(index))}
     assert sorted(map(short, set(DOCS) - listed - {INDEX, *READMES})) == []
 
 

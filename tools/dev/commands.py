@@ -78,12 +78,11 @@ def shell(words: list[str]) -> int:
 
 
 def fix(words: list[str]) -> int:
-    """Fix the style, and update the catalogue of messages, the schema file and the reference of indicators."""
+    """Fix the style, and update the catalogue of messages and the schema file."""
     libraries.install("dev")
     style = processes.call(BIN / "ruff", "check", "--fix", "-q", ".") or processes.call(BIN / "ruff", "format", ".")
     messages = style or processes.call(BIN / "python", "-m", "tools.generate.update_messages")
-    schema = messages or processes.call(BIN / "python", "-m", "tools.generate.update_schema")
-    return schema or processes.call(BIN / "python", "-m", "tools.generate.update_indicators")
+    return messages or processes.call(BIN / "python", "-m", "tools.generate.update_schema")
 
 
 def lock(words: list[str]) -> int:

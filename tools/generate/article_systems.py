@@ -5,28 +5,30 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from tomllib import loads
 
+from taizhang.kernel.language import localize
 from taizhang.web.programme.systems import System, load_systems
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGE = ROOT / "docs" / "using" / "systems.md"
+PAGES = {"en": ROOT / "docs/using/systems.md", "zh-hans": ROOT / "docs/using/systems.zh-CN.md"}
 FIGURES = [row["id"] for row in loads((ROOT / "taizhang/packs/erqi-2018.figures.toml").read_text("utf-8"))["figure"]]
-HEAD = """# Systems
+HEADS = {
+    "en": """# Systems
 
-This page is for readers who know the [source article](../../README.md) and want to find its subjects in Taizhang. A
-*system* is one of the practices that the article describes. Each row gives its Chinese and English name, the addresses
-of its pages, and the identifiers of the article's figures that Taizhang calculates for it. The last cell is empty where
-Taizhang calculates no figure.
-
-`taizhang figures` prints all figures, calculated from the records, and the page `/figures/ID/` lists the rows behind
-one. For example, the article reports 5,247 political birthdays. In the demo, the roster shows them by month, and
-`/figures/life.birthdays/` lists those that are counted.
-
-This page is generated. To change it, edit `taizhang/web/programme/systems.toml` and run
-`python -m tools.generate.article_systems`.
+This page is for readers who look for the practices (*systems*) of the [source article](../../README.md) in Taizhang.
+`/figures/ID/` lists the rows behind a figure. The page is generated from `taizhang/web/programme/systems.toml`.
 
 | System | Pages | Figures |
 |---|---|---|
-"""
+""",
+    "zh-hans": """# 报道中的各项做法
+
+本页写给想在系统中查找[报道](../../README.zh-CN.md)所列做法的读者。在 `/figures/ID/` 可查看某项数据的明细。
+本页根据 `taizhang/web/programme/systems.toml` 生成。
+
+| 做法 | 页面 | 数据 |
+|---|---|---|
+""",
+}
 
 
 def list_figures(system: System) -> list[str]:
@@ -34,13 +36,14 @@ def list_figures(system: System) -> list[str]:
     return [name for name in FIGURES if any(fnmatchcase(name, pattern) for pattern in system.patterns)]
 
 
-def build_page() -> str:
-    """Return the text of the page."""
-    return HEAD + "".join(_build_row(system) for system in load_systems())
+def build_page(language: str) -> str:
+    """Return the text of the page in one of the languages of `PAGES`."""
+    return HEADS[language] + "".join(_build_row(system, language) for system in load_systems())
 
 
-def _build_row(system: System) -> str:
-    return f"| {system.chinese} {system.english} | {_mark(system.pages)} | {_mark(list_figures(system))} |\n"
+def _build_row(system: System, language: str) -> str:
+    name = localize(language, zh=system.chinese, en=system.english)
+    return f"| {name} | {_mark(system.pages)} | {_mark(list_figures(system))} |\n"
 
 
 def _mark(words: Sequence[str]) -> str:
@@ -48,4 +51,5 @@ def _mark(words: Sequence[str]) -> str:
 
 
 if __name__ == "__main__":
-    PAGE.write_text(build_page(), "utf-8")
+    for code, page in PAGES.items():
+        page.write_text(build_page(code), "utf-8")

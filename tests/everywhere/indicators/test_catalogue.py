@@ -9,7 +9,6 @@ from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
 from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.scenarios.district import district
-from tools.generate.update_indicators import REFERENCE, write_reference
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
@@ -19,7 +18,3 @@ def test_every_indicator_has_a_naive_count(db):
     numbers = compare_with_naive(placement(district().district, TODAY), Period.of_year(2018), TODAY)
     uncounted = [term.code for term in Catalogue(TODAY).list_terms() if term.code not in numbers]
     assert not uncounted, f"Add these indicators to tests/everywhere/indicators/naive/: {uncounted}"
-
-
-def test_the_reference_of_indicators_is_current(db):
-    assert REFERENCE.read_text("utf-8") == write_reference(), "Write the Chinese of new messages, and run ./dev fix."
