@@ -22,6 +22,15 @@ OPERATING = ROOT / "docs" / "operating"
 RESULTS = ROOT / "tools" / "bench" / "RESULTS.md"
 DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), RESULTS])
 READMES = [ROOT / "README.md", ROOT / "README.zh-CN.md"]
+CHINESE = ".zh-CN.md"
+# The English pages that have a Chinese twin. The glossary has both languages.
+PAIRED = [
+    READMES[0],
+    ROOT / "docs" / "burden.md",
+    *(ROOT / "docs" / "configuring" / f"{name}.md" for name in ("editions", "registers", "rule-packs", "schemes")),
+    *(path for path in DOCS if path.parent.name == "using" and CHINESE not in path.name and path.stem != "glossary"),
+]
+MOST_WORDS = 62_000  # The words are counted as `wc -w` counts them.
 PLACES = ("taizhang/", "tests/", "tools/", "docs/", "deploy/", "requirements/", ".ci/")
 CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), *sorted((ROOT / "tools" / "dev").glob("*.py"))]
 SOURCE_SUFFIXES = {"", ".py", ".po", ".html", ".js", ".sh", ".toml", ".txt", ".yaml"}
@@ -203,19 +212,31 @@ def test_every_picture_is_shown_by_both_readmes_and_described():
         assert set(images) == pictures
 
 
-def test_both_readmes_say_the_same():
+def test_the_english_pages_do_not_grow():
+    pages = [path for path in (ROOT / "docs").rglob("*.md") if CHINESE not in path.name]
+    assert sum(len(read(path).split()) for path in pages) <= MOST_WORDS, "Cut a repetition for what you have added."
+
+
+@pytest.mark.parametrize("path", PAIRED, ids=short)
+def test_both_languages_say_the_same(path):
     """The same headings, rows of tables and commands in both languages; a change to one is a change to both."""
-    english, chinese = (path.read_text("utf-8") for path in READMES)
-    for pattern in (r"^#+ ", r"^\|", r"^\* ", r"^    \S"):
+    english, chinese = read(path), read(path.with_suffix(CHINESE))
+    for pattern in (r"^# ", r"^## ", r"^### ", r"^\|", r"^\* ", r"^\d+\. ", r"(?<=\n\n)    \S"):
         assert len(re.findall(pattern, english, re.MULTILINE)) == len(re.findall(pattern, chinese, re.MULTILINE))
     assert commands(english) == commands(chinese)
     assert numbers(english) == numbers(chinese)
     assert list_linked_pages(english) == list_linked_pages(chinese)
 
 
-def list_linked_pages(readme: str) -> list[str]:
-    """Return the pages that a README links to, sorted, whichever their language."""
-    return sorted(link.partition("#")[0].replace(".zh-CN", "") for link in links(readme))
+@pytest.mark.parametrize("path", PAIRED, ids=short)
+def test_a_chinese_page_links_to_chinese_ones(path):
+    targets = {(path.parent / link.partition("#")[0]).resolve() for link in links(read(path.with_suffix(CHINESE)))}
+    assert [short(target) for target in targets & set(PAIRED) - {path}] == []
+
+
+def list_linked_pages(text: str) -> list[str]:
+    """Return the pages that a text links to, sorted, whichever their language."""
+    return sorted(link.partition("#")[0].replace(".zh-CN", "") for link in links(text))
 
 
 def numbers(text: str) -> list[str]:
