@@ -16,7 +16,7 @@ USAGE = {
     "test --quick": N_("the tests of the apps that differ from the branch main"),
     "test ARGUMENTS": N_("the tests that the arguments choose; they go to pytest"),
     "check": N_("check style, types, conventions, documents, layers, templates and migrations"),
-    "fix": N_("fix the style; update the translations, the schema file and the list of indicators"),
+    "fix": N_("fix the style; update the translations and the schema file"),
     "lock [--upgrade]": N_("write the lock files of the libraries again; needs uv"),
     "lowest [ARGUMENTS]": N_("some tests of each library, with the lowest versions allowed; needs uv"),
     "seed": N_("delete the data and load the demo district again"),
