@@ -268,16 +268,17 @@ def test_the_report_has_the_latest_result_of_each_target_and_names_its_machine_a
         report.page([recorded_run(imports=first), recorded_run("Xeon", imports=second)])
 
 
-def test_the_report_shows_published_figures_and_ratios_with_their_values_but_no_details():
+def test_the_report_shows_published_figures_and_ratios_with_their_values_but_no_details_or_earlier_commits():
     figures = [
         Figure("a large roster", 9, "s", note="rounds 9", is_published=True),
-        Figure("a roster: ratio over commit a2fd0ab0", 0.5, "×", at_most=0.7, note="3 s and 6 s"),
+        Figure("a correction over an import", 0.5, "×", at_most=0.7, note="3 s and 6 s"),
+        Figure("a roster: ratio over commit a2fd0ab0", 0.5, "×", at_most=0.7),
         Figure("a detail", 1, "s"),
     ]
-    page = report.page([recorded_run(imports=figures)])
+    page = report.page([{**recorded_run(imports=figures), "command": "./dev bench --against a2fd0ab0 imports"}])
     assert [line for line in page.splitlines() if line.startswith("| a ")] == [
         "| a large roster |  | 9 s |  |",
-        "| a roster: ratio over commit a2fd0ab0 (3 s and 6 s) | at most 0.7 × | 0.5 × | Yes |",
+        "| a correction over an import (3 s and 6 s) | at most 0.7 × | 0.5 × | Yes |",
     ]
 
 

@@ -50,7 +50,7 @@ def compare_with_earlier(name: str, figures: Sequence[Figure], targets: Mapping[
         theirs = earlier[figure.what]
         note = f"{figure.value:.1f} {figure.unit} and {theirs:.1f} {figure.unit}"
         label = f"{figure.what}, over {commit}"
-        ratios.append(Figure(label, figure.value / theirs, "×", targets.get(commit), note=note, is_published=True))
+        ratios.append(Figure(label, figure.value / theirs, "×", targets.get(commit), note=note))
     return ratios
 
 

@@ -8,7 +8,7 @@ class Figure:
     """A measured number; `at_most` or `at_least` is its target, if it has one.
 
     tools/bench/RESULTS.md shows the figures that have a target, and those that are marked as published. All others are
-    details for the terminal.
+    details for the terminal, as is a figure about an earlier commit, which must have that commit in its label.
     """
 
     what: str

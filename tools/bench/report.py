@@ -1,10 +1,12 @@
 """Generate RESULTS.md from the output of `./dev bench --json`: `python -m tools.bench.report FILE.json ...`.
 
 A result in a later file replaces the result with the same label in an earlier file, so that a benchmark can be run
-alone. `Figure` says which results are shown, besides those that are compared with another product.
+alone. `Figure` says which results are shown, besides those that are compared with another product. The page is about
+this version, so it omits every result whose label names the earlier commit of its run.
 """
 
 import json
+import re
 import sys
 import textwrap
 from collections.abc import Iterable, Mapping, Sequence
@@ -32,7 +34,6 @@ result. [Performance](../../docs/operating/performance.md) summarises what one s
 * A target limits what somebody waits for. A row without a target is for information.
 * A time is the median of several rounds, unless its row or section says otherwise. "p95" is the time within which 95%
   of the requests finish.
-* A ratio compares this version with an earlier commit in the same run. Below 1, this version is faster.
 
 The [glossary](../../docs/using/glossary.md) explains terms such as duty, record and scheme."""
 SECTIONS = {
@@ -45,10 +46,8 @@ SECTIONS = {
         "likewise in a district that holds ten copies of the demo.",
     ),
     "to_do": Section(
-        "Home and to-do pages",
-        "Three users open their home pages, which include the badge, 30 times with cached counts and seven times with "
-        "empty caches. An earlier commit is asked in turn. Processor time is that of the program without the "
-        "database. The branches of one street then submit 2,000 records, and its clerk opens the to-do page.",
+        "The to-do page",
+        "The branches of one street submit 2,000 records, and its clerk opens the to-do page seven times.",
     ),
     "dues": Section(
         "Five years of dues",
@@ -99,15 +98,14 @@ SECTIONS = {
         "record with an empty cache, and the simulated secretaries repeat its static files, drafts, previews and "
         "upload. They do not retry a refused page. The response time is that of pages, forms and previews. The "
         "server, the database and the simulated users share the machine, and the benchmark fails if a write is lost. "
-        "The same work can be played in less time, and each label states the scale. The ratio of processor time is "
-        "that of 48 branches that record one after another.",
+        "The same work can be played in less time, and each label states the scale.",
     ),
     "overload": Section(
         "Pages under overload",
         "For 36 seconds, secretaries arrive at a pace that would need three cores, and record their theme day with a "
         "tenth of their pauses. The pace is derived from the processor time of 48 branches that record one after "
-        "another. With an earlier commit it is derived from that commit, and both meet the same secretaries. The "
-        "response time is that of pages and forms.",
+        "another, in the commit that the command names after `--against`, if any. The response time is that of pages "
+        "and forms.",
     ),
     "exams": Section(
         "Online exams",
@@ -135,8 +133,7 @@ SECTIONS = {
         "A register is a table that a district defines itself. This one holds 100,000 investment projects with a "
         "million log rows that record their progress. Each page is opened 20 times, each time after an unrelated "
         "action. The import runs once, from an Excel workbook, and ends when its page would report it as done. A job "
-        "then adds the to-do items, which commit d30b73a4 added during the import. The ratios are those of the "
-        "processor time of the program and the database, with 20,000 entries.",
+        "then adds the to-do items.",
     ),
     "applicants": Section(
         "Importing applicants",
@@ -225,11 +222,18 @@ def _list_commands(runs: Sequence[Run]) -> str:
 
 def _tabulate_results(name: str, runs: Sequence[Run]) -> str:
     """Return a table of the latest results of a benchmark that have a target or are marked as published."""
-    latest = {result["what"]: result for run in runs for result in run["benchmarks"].get(name, ())}
+    latest = {result["what"]: result for run in runs for result in _list_own_results(name, run)}
     rows = [_list_cells(result) for result in latest.values() if _format_target(result) or result["is_published"]]
     if not rows:
         return f"No result has been recorded yet. The command is `./dev bench {name}`."
     return _format_table(("Measurement", "Target", "Result", "Target met"), rows)
+
+
+def _list_own_results(name: str, run: Run) -> list[Result]:
+    """Return the results of a benchmark in one run, except those that are about an earlier commit."""
+    commits = re.findall(r"--against (\w+)", run["command"])
+    results = run["benchmarks"].get(name, ())
+    return [result for result in results if not any(commit in result["what"] for commit in commits)]
 
 
 def _tabulate_comparison(run: Run) -> str:

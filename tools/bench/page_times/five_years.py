@@ -59,7 +59,7 @@ def compare(ours: Mapping[str, float], theirs: Mapping[str, float], commit: str)
     for label, (now, before) in pairs.items():
         note = f"{now:.0f} ms and {before:.0f} ms"
         what = f"{label}: ratio over commit {commit}"
-        yield Figure(what, now / before, "×", TARGETS.get(commit), note=note, is_published=True)
+        yield Figure(what, now / before, "×", TARGETS.get(commit), note=note)
 
 
 def _list_slowest_first(times: Mapping[str, float]) -> list[str]:

@@ -53,7 +53,7 @@ def _measure_homes(kept: Path) -> Iterator[Figure]:
                 yield Figure(what, values[0], "ms")
                 if commit:
                     target = 1 if values is costs else None
-                    yield Figure(f"{what}, over {commit}", values[0] / values[1], "×", target, is_published=True)
+                    yield Figure(f"{what}, over {commit}", values[0] / values[1], "×", target)
 
 
 def _ask_in_turn(sites: list[Site], verb: str, username: str, rounds: int) -> list[float]:
