@@ -12,6 +12,7 @@ import yaml
 from taizhang.config import cli
 from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.kernel.tables.limits import MOST_BYTES, MOST_COLUMNS, MOST_ROWS
+from taizhang.web.help.rules import make_anchor
 from tools.bundle.build import copy_documents
 from tools.dev.start import COMMANDS
 
@@ -54,11 +55,6 @@ def links(text: str) -> list[str]:
 def marked(text: str) -> list[str]:
     """Return the words between backticks."""
     return re.findall(r"`([^`\n]+)`", text)
-
-
-def make_anchor(heading: str) -> str:
-    """Return the anchor that a heading makes."""
-    return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
 
 
 @cache

@@ -10,7 +10,7 @@ from tests.support.site_routes import addresses
 PUBLIC = {
     "outside_sign_in", "outside_callback", "outside_wecom_domain_file",
     "setup", "language", "demo_sign_in", "feeds:feed",
-    "help:index", "help:topic", "help:guide", "help:manual", "help:tour",
+    "help:index", "help:topic", "help:guide", "help:manual", "help:rules", "help:tour",
     "case_new", "case_receipt", "case_summary", "case_receipt_reopening", "case_receipt_rating",
     "registers:certificate_search", "registers:certificate",
     "exams:entrance", "exams:answering", "exams:sitting", "exams:leaving",

@@ -3,21 +3,24 @@
 from collections.abc import Iterable
 from functools import cache
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from taizhang.core.rule_files.yaml_files import load_yaml
+from taizhang.web.help.chapters import load_chapters
 from taizhang.web.help.topics import MEMBER, HelpText, Topic, list_topics_for_post
 
-CHAPTERS_FILE = Path(__file__).with_name("chapters.yaml")
 PICTURE_FOLDER = Path(__file__).parents[1] / "static" / "manual"  # tools/generate/screenshots.py fills it.
 POSTS_WITH_MANUAL = ("secretary", "office", "district_office", MEMBER)
 
 
 class Section(NamedTuple):
-    """A help topic in the manual for one kind of user, with the path of its screenshot, or "" if it has none."""
+    """A help topic in the manual for one kind of user, with the path of its screenshot, or "" if it has none.
+
+    `rules` refers to those of the topic's rules that no earlier section has printed.
+    """
 
     topic: Topic
     picture: str
+    rules: list[str]
 
 
 class Chapter(NamedTuple):
@@ -30,19 +33,23 @@ class Chapter(NamedTuple):
 @cache
 def build_manual(post: str) -> list[Chapter]:
     """Build the manual for the kind of user `post`, leaving out chapters that have no help topics for them."""
-    return [
-        Chapter(title, [Section(topic, find_picture(post, topic.code)) for topic in topics])
-        for title, topics in group_by_chapter(list_topics_for_post(post))
-        if title
-    ]
+    printed: set[str] = set()
+
+    def build_section(topic: Topic) -> Section:
+        rules = [rule for rule in topic.rules if rule not in printed]
+        printed.update(rules)
+        return Section(topic, find_picture(post, topic.code), rules)
+
+    groups = group_by_chapter(list_topics_for_post(post))
+    return [Chapter(title, list(map(build_section, topics))) for title, topics in groups if title]
 
 
 def group_by_chapter(topics: Iterable[Topic]) -> list[tuple[HelpText | None, list[Topic]]]:
     """Group help topics by chapter title. Topics in no chapter come last, under None."""
     remaining = {topic.code: topic for topic in topics}
     groups: list[tuple[HelpText | None, list[Topic]]] = [
-        (HelpText.read(entry["title"]), [remaining.pop(code) for code in entry["topics"] if code in remaining])
-        for entry in _load_chapters()
+        (chapter.title, [remaining.pop(code) for code in chapter.topics if code in remaining])
+        for chapter in load_chapters()
     ]
     groups.append((None, list(remaining.values())))
     return [(title, members) for title, members in groups if members]
@@ -52,8 +59,3 @@ def find_picture(post: str, topic: str) -> str:
     """Return the name of the static file that illustrates a topic for a post, or an empty string."""
     name = f"{post}/{topic}.webp"
     return f"{PICTURE_FOLDER.name}/{name}" if (PICTURE_FOLDER / name).exists() else ""
-
-
-@cache
-def _load_chapters() -> Any:
-    return load_yaml(CHAPTERS_FILE)

@@ -119,6 +119,7 @@ class Topic:
     question: HelpText
     answer: HelpText
     steps: tuple[HelpText, ...]
+    rules: tuple[str, ...]  # The sections of the manual that have its rules, such as "dues#assessing".
 
     @property
     def url(self) -> str:
@@ -127,11 +128,6 @@ class Topic:
     def texts(self) -> tuple[HelpText, ...]:
         """Return the topic's question, answer and steps."""
         return (self.question, self.answer, *self.steps)
-
-    def holds(self, sought: str) -> bool:
-        """Check whether the topic contains every word of the search text `sought`."""
-        content = " ".join(text.plain() for text in self.texts()).lower()
-        return all(word in content for word in sought.lower().split())
 
 
 @cache
@@ -171,6 +167,7 @@ def _build_topic(data: Mapping[str, Any]) -> Topic:
         HelpText.read(data["question"]),
         HelpText.read(data["answer"]),
         tuple(HelpText.read(each) for each in data.get("steps", ())),
+        tuple(data.get("rules", ())),
     )
 
 

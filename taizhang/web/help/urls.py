@@ -13,6 +13,7 @@ urlpatterns = [
     path("help/guides/<slug:code>/", views.guide, name="guide"),
     path("help/institutions/<str:code>/", views.requirement, name="institution"),
     path("help/manuals/<slug:code>/", views.manual, name="manual"),
+    path("help/rules/<slug:code>/", views.rules, name="rules"),
     path("help/tours/<slug:code>/", views.tour, name="tour"),
     path("help/tours/<slug:code>/beginning/", views.beginning, name="beginning"),
     path("help/tours/<slug:code>/ending/", views.ending, name="ending"),

@@ -1,17 +1,22 @@
-"""Show help topics, manuals, printable guides, guided tours and the rules of requirements."""
+"""Show help topics, rules, manuals, printable guides, guided tours and the rules of requirements."""
+
+import posixpath
+from collections.abc import Sequence
 
 from django.http import HttpResponse
 from django.utils.translation import gettext
 
-from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packfile.definitions import RequirementRule
 from taizhang.domain.duties.packs.in_force import find_pack
 from taizhang.domain.preferences.actions import dismiss_tour, is_tour_offered, offer_tour
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.help.chapters import load_chapters
 from taizhang.web.help.manuals import POSTS_WITH_MANUAL, build_manual, find_picture, group_by_chapter
-from taizhang.web.help.topics import MEMBER, Post, list_topics_for_post, load_posts, load_topics
+from taizhang.web.help.rules import Rule, get_rule, load_rule_pages
+from taizhang.web.help.search import search_help
+from taizhang.web.help.topics import MEMBER, HelpText, Post, list_topics_for_post, load_posts, load_topics
 from taizhang.web.help.topics import get_post as find_post
 from taizhang.web.help.topics import get_topic as find_topic
 from taizhang.web.ui.http import see_other, show_message
@@ -22,17 +27,18 @@ SESSION_KEY = "tours"  # The session key under which the offers of tours are rem
 
 @page(public=True)
 def index(request: PageRequest) -> HttpResponse:
-    """List the help topics, or those matching a search, with the topics of the user's posts first."""
+    """Show the results of a search, or else all rules and topics, with the topics of the user's posts first."""
     sought = request.GET.get("q", "").strip()[:80]
     own_posts = list_own_posts(request)
     own_codes = {help_topic.code for post in own_posts for help_topic in list_topics_for_post(post.code)}
-    topics = [help_topic for help_topic in load_topics() if not sought or help_topic.holds(sought)]
+    topics = load_topics()
     context = {
         "sought": sought,
         "mine": [help_topic for help_topic in topics if help_topic.code in own_codes],
         "others": [help_topic for help_topic in topics if help_topic.code not in own_codes],
         "group_by_chapter": group_by_chapter,
-        "rules": _rules(request, sought),
+        "hits": search_help(sought, _list_requirements(request)) if sought else [],
+        "rule_chapters": _list_rule_chapters(),
         "own": own_posts,
         "posts": load_posts(),
         "manuals": [post for post in load_posts() if post.code in POSTS_WITH_MANUAL],
@@ -42,7 +48,7 @@ def index(request: PageRequest) -> HttpResponse:
 
 @page(public=True)
 def topic(request: PageRequest, code: str) -> HttpResponse:
-    """Show one question with its answer."""
+    """Show one question with its steps and its rules."""
     help_topic = find_topic(code)
     if help_topic is None:
         raise unknown_page_error(code)
@@ -50,8 +56,25 @@ def topic(request: PageRequest, code: str) -> HttpResponse:
     concerned = [post for post in load_posts() if post.code in help_topic.posts]
     own_posts = list_own_posts(request)
     picture = next(filter(None, (find_picture(post.code, code) for post in own_posts)), "")
-    context = {"topic": help_topic, "near": related[:6], "concerned": concerned, "own": own_posts, "picture": picture}
+    context = {
+        "topic": help_topic,
+        "rules": [get_rule(reference) for reference in help_topic.rules],
+        "near": related[:6],
+        "concerned": concerned,
+        "own": own_posts,
+        "picture": picture,
+    }
     return render_page(request, "help/topic.html", context)
+
+
+@page(public=True)
+def rules(request: PageRequest, code: str) -> HttpResponse:
+    """Show a page of rules from the manual, with the topics that refer to it."""
+    sections = load_rule_pages().get(code)
+    if sections is None:
+        raise unknown_page_error(code)
+    topics = [each for each in load_topics() if any(get_rule(reference).page == code for reference in each.rules)]
+    return render_page(request, "help/rules.html", {"rules": sections, "topics": topics})
 
 
 @page(public=True)
@@ -65,7 +88,8 @@ def manual(request: PageRequest, code: str) -> HttpResponse:
     """Show all topics of a post in chapters and with pictures, to read or to print for a training day."""
     if code not in POSTS_WITH_MANUAL:
         raise unknown_page_error(code)
-    return render_page(request, "help/manual.html", {"post": _get_post(code), "chapters": build_manual(code)})
+    context = {"post": _get_post(code), "chapters": build_manual(code), "get_rule": get_rule}
+    return render_page(request, "help/manual.html", context)
 
 
 def list_own_posts(request: PageRequest) -> list[Post]:
@@ -87,20 +111,20 @@ def unknown_page_error(name: str) -> Refused:
     )
 
 
-def _rules(request: PageRequest, sought: str) -> list[RequirementRule]:
-    """Find the requirements in force that match a help search, if the user may view the rule pack."""
+def _list_rule_chapters() -> list[tuple[HelpText, list[Rule]]]:
+    """List the title of each chapter with the introductions of its pages of rules."""
+    return [
+        (chapter.title, [get_rule(posixpath.basename(name)) for name in chapter.rules]) for chapter in load_chapters()
+    ]
+
+
+def _list_requirements(request: PageRequest) -> Sequence[RequirementRule]:
+    """List the requirements in force, if the user may view the rule pack."""
     account = signed_in_account(request)
-    if not sought or account is None or not policy.may(account, Permission.PACKS_VIEW, on=request.today):
+    if account is None or not policy.may(account, Permission.PACKS_VIEW, on=request.today):
         return []
-    rules = find_pack(request.today)
-    words = sought.lower().split()
-    return [rule for rule in rules.institutions if _holds(rule, words)] if rules else []
-
-
-def _holds(rule: RequirementRule, words: list[str]) -> bool:
-    texts = (rule.name, rule.short, rule.rule, rule.example)
-    content = " ".join([rule.code, *(in_words(text) for text in texts)]).lower()
-    return all(word in content for word in words)
+    pack = find_pack(request.today)
+    return pack.institutions if pack else []
 
 
 def get_offered_tour(request: PageRequest, code: str) -> Post | None:
@@ -165,11 +189,11 @@ def _get_post(code: str) -> Post:
 @page(signed_in=True)
 def requirement(request: PageRequest, code: str) -> HttpResponse:
     """Show the rule of a requirement in the current pack, as a full page or as a fragment."""
-    rules = find_pack(request.on)
-    if rules is None:
+    pack = find_pack(request.on)
+    if pack is None:
         raise unknown_page_error(code)
     try:
-        rule = rules.requirement(code)
+        rule = pack.requirement(code)
     except Refused:
         raise unknown_page_error(code) from None
-    return render_page(request, "help/requirement.html", {"rules": rules, "rule": rule}, block="told")
+    return render_page(request, "help/requirement.html", {"rules": pack, "rule": rule}, block="told")

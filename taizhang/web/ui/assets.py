@@ -53,6 +53,7 @@ STYLES = (
     "css/kit/help.css",
     "css/help/guide.css",
     "css/help/manual.css",
+    "css/help/rules.css",
     "css/help/tour.css",
     "css/kit/numbers/chart.css",
     "css/kit/ceremony.css",

@@ -19,7 +19,7 @@ PREFIXES = (
 WITHHELD = {
     *("setup", "demo_sign_in", "outside_sign_in", "outside_callback", "outside_wecom_domain_file"),
     "api:description",
-    *("help:index", "help:guide", "help:manual", "help:tour"),
+    *("help:index", "help:guide", "help:manual", "help:rules", "help:tour"),
     *("feeds:feed", "reports:code"),
     *("rounds:draws", "rounds:draw", "rounds:frame", "rounds:proof", "inspections:script"),
 }

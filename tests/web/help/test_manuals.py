@@ -4,8 +4,8 @@ import lxml.html
 import pytest
 from django.test import Client
 
-from taizhang.core.rule_files.yaml_files import load_yaml
-from taizhang.web.help.manuals import CHAPTERS_FILE, PICTURE_FOLDER, POSTS_WITH_MANUAL, build_manual
+from taizhang.web.help.chapters import load_chapters
+from taizhang.web.help.manuals import PICTURE_FOLDER, POSTS_WITH_MANUAL, build_manual
 from taizhang.web.help.topics import get_topic, list_topics_for_post
 from tools.generate.screenshots import PICTURES
 
@@ -27,7 +27,7 @@ def test_every_picture_is_in_a_manual_and_is_taken_by_the_script():
 
 
 def test_the_chapters_name_only_topics_that_exist():
-    assert [code for chapter in load_yaml(CHAPTERS_FILE) for code in chapter["topics"] if not get_topic(code)] == []
+    assert [code for chapter in load_chapters() for code in chapter.topics if not get_topic(code)] == []
 
 
 def test_a_manual_shows_the_texts_of_the_help_without_signing_in(cast):
@@ -37,6 +37,7 @@ def test_a_manual_shows_the_texts_of_the_help_without_signing_in(cast):
     targets = page.xpath("//ol[@class='tz-manual-contents']//a/@href")
     assert {target.removeprefix("#") for target in targets} <= set(page.xpath("//@id"))
     assert "#record" in targets
+    assert page.text_content().count("基数5,001元的应交75.02元") == 1
 
 
 def test_a_post_without_a_manual_is_told_so(cast):

@@ -21,6 +21,8 @@ def read(client: Client, address: str) -> str:
 def test_whoever_cannot_sign_in_finds_help(cast):
     assert "/help/sign-in/" in read(Client(), "/accounts/login/")
     assert "连续输错五次" in read(Client(), "/help/sign-in/")
+    for address in ("/help/dues/", "/help/rules/dues/"):
+        assert "基数5,001元的应交75.02元" in read(Client(), address)
 
 
 def test_every_topic_and_guide_opens_for_everybody(cast):
@@ -32,7 +34,7 @@ def test_every_topic_and_guide_opens_for_everybody(cast):
 
 
 def test_what_is_not_there_is_said(cast):
-    for address in ("/help/nothing/", "/help/guides/nobody/", "/help/tours/nobody/"):
+    for address in ("/help/nothing/", "/help/rules/nothing/", "/help/guides/nobody/", "/help/tours/nobody/"):
         page = Client().get(address)
         assert page.status_code == 404
         assert "没有关于" in page.content.decode()
@@ -46,11 +48,12 @@ def test_the_questions_of_my_post_come_first(cast):
 def test_help_is_searched_in_the_words_of_the_reader(cast):
     client = browser_of(cast.secretary)
     for words, language, found in (
-        ("撤回", "zh-hans", "/help/returned/"),
+        ("退回", "zh-hans", "/help/returned/"),
         ("更正积分", "zh-hans", "/help/points/"),
-        ("照片 佐證", "zh-hant", ""),
-        ("undo", "en", "/help/today/"),
-        ("轉接", "zh-hant", "/help/people/"),
+        ("紅燒肉", "zh-hant", ""),
+        ("記錄失實", "zh-hant", "/help/rules/false-records/"),
+        ("undo", "en", "/help/decided/"),
+        ("轉接", "zh-hant", "/help/rules/transfers/"),
     ):
         client.cookies["django_language"] = language
         page = read(client, f"/help/?q={words}")

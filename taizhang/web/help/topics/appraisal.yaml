@@ -2,10 +2,11 @@
 - code: appraisal
   pages: [/appraisals/]
   posts: [secretary, recorder]
+  rules: [appraisals#the-yearly-appraisal]
   question: {zh: "如何登记民主评议党员的结果？", en: "How do we enter the appraisal of members?"}
   answer:
-    zh: 在[/appraisals/]点击“{Begin an appraisal}”登记会议，再打开评议表。优秀一般不超过支部正式党员总数的三分之一；预备党员参加评议，不评定等次。公布后党员可查看本人等次，上级仅可查看汇总数。
-    en: "In [/appraisals/], press “{Begin an appraisal}” to record the gathering, then open the sheet. As a rule, at most a third of the formal members on the roll can be excellent; probationary members take part without a grade. After the announcement each member reads their own grade, and offices see only totals."
+    zh: "在[/appraisals/]点击“{Begin an appraisal}”登记会议，再打开评议表。预备党员参加评议，不评定等次。"
+    en: "In [/appraisals/], press “{Begin an appraisal}” to record the gathering, then open the sheet. Probationary members take part without a grade."
   steps:
     - {zh: "民主测评可以用纸质测评表，也可以点击“{Vote on phones}”打印投票码，再由另一人点击“{Open the voting on phones}”。过半数人投票后，由打印人以外的人结束测评。", en: "For the ballot use paper, or press “{Vote on phones}” to print codes. A second person presses “{Open the voting on phones}”, and closes the ballot once more than half have voted."}
     - {zh: "点击“{Fill in the sheet}”，选择评为优秀的党员，其余可一次登记为合格。", en: "Press “{Fill in the sheet}” and tap the names of those who are excellent; all others can be saved as qualified at once."}
@@ -13,19 +14,21 @@
 - code: talks
   pages: [/appraisals/talks/]
   posts: [secretary, recorder]
+  rules: [appraisals#the-yearly-appraisal]
   question: {zh: "今年哪些党员尚未谈心谈话？", en: "Who has not had a talk this year?"}
   answer:
-    zh: 名单根据台账中的谈话记录自动生成，只需登记谈话双方和日期。谈话内容选填，加密保存，仅谈话双方可查看，每次查看均有记录。
-    en: "The list follows from the talks in the ledger: who with whom, and when, is enough. What was said is optional. It is encrypted, only the two of you can read it, and each view is logged."
+    zh: "名单根据台账中的谈话记录自动生成，只需登记谈话双方和日期。"
+    en: "The list follows from the talks in the ledger: who with whom, and when, is enough."
   steps:
     - {zh: "在[/appraisals/]的“{Talks with members}”中，点击姓名后面的“{Record a talk}”。", en: "In [/appraisals/], under “{Talks with members}”, press “{Record a talk}” beside the name."}
 - code: member-scores
   pages: [/appraisals/scores/, /me/score/, /me/appraisal/]
   posts: [secretary, recorder]
+  rules: [appraisals#the-yearly-appraisal]
   question: {zh: "哪些人员可查看党员的评议结果和积分？", en: "Who sees a member's grade and score?"}
   answer:
-    zh: 党员可随时查看本人积分及依据。期末由支部先请本人核对，党员可提出异议；异议期满并逐条答复后，支部方可查看名单。上级仅可查看汇总数。
-    en: "Members always see their own score and the reason for each point. At the end of the period the branch asks each to check it, and members can object. The branch sees the list only after those days, when every objection is answered. Offices see only totals."
+    zh: "党员可随时查看本人积分及依据，期末由支部请本人核对。"
+    en: "Members always see their own score with its reasons. At the end of the period the branch asks each to check it."
   steps:
     - {zh: "在[/appraisals/]的“{Scores of members}”中，点击“{Marks and scores of our branch}”，录入需要支部评定的项目。", en: "In [/appraisals/], under “{Scores of members}”, press “{Marks and scores of our branch}” and enter the marks that the branch gives."}
     - {zh: "期末点击“{Show the members their scores}”，异议期满后点击“{Close the scores}”。", en: "At the end press “{Show the members their scores}”, and after the days for objections “{Close the scores}”."}

@@ -2,13 +2,13 @@
 - code: wall
   pages: [/wall/]
   posts: [office, district_office, leader]
+  rules: [overview#the-wall-screen]
   question: {zh: "如何使用大屏？", en: "How do I use the wall screen?"}
   answer:
-    zh: "在会议室电脑上打开[/wall/]，各主题轮流显示，数据每分钟更新。按F键全屏，P键暂停，左右方向键切换。大屏只显示汇总数据，照片须由党建办在活动记录中选定；各街道按位置排列，不作排名；灯色比下级晚一天显示。"
-    en: Open [/wall/] on the computer in the meeting room and press F for full screen. The subjects take turns; P pauses, and the arrow keys turn. The numbers update automatically every minute. The screen shows totals, and a photograph only if an office has chosen it on a record. Streets are arranged by location and are not ranked. The colours appear a day after the organisations below have seen their own.
+    zh: "在会议室电脑上打开[/wall/]。按F键全屏，P键暂停，左右方向键切换。"
+    en: "Open [/wall/] on the computer in the meeting room. Press F for full screen; P pauses, and the arrow keys turn."
   steps:
     - {zh: "点击数字可查看明细。", en: "Select any number to see the details behind it."}
-    - {zh: "每天上班时重新登录一次即可；登录满36小时后大屏停止刷新。", en: "Sign in again once a day. The wall screen stops 36 hours after you signed in."}
     - {zh: "手机上各主题自上而下排列；在“{Another screen}”中选择党组织，点击“{Show}”即可切换。", en: "On a phone, the same page appears in a single column. To see another organisation, choose it under “{Another screen}” and press “{Show}”."}
 
 - code: cases
@@ -25,22 +25,25 @@
 - code: notices
   pages: ["/inbox/?view=messages", /notices/, /me/digest/, /me/contact/]
   posts: [secretary, member, office]
+  rules: [to-do, burden#the-rules]
   question: {zh: "系统发送哪些消息？何时发送？", en: "Which messages will I get, and when?"}
   answer:
-    zh: 审核结果、通知等告知类消息列在[/inbox/]的“消息”中，不计入待办数；需要您办理的事项只列在“我来办”或“稍后办理”。每周至多发送一份摘要（党建办人员和领导的摘要含本单位突出问题），除账号安全提醒外，夜间和节假日不发送。紧急消息的范围统一规定并公布。阅读状态仅本人可见。
-    en: Outcomes, circulars and other news are under “Messages” in [/inbox/], and no badge counts them. What you have to do is only under “For me” or “Due later”. You get at most one digest a week; that of an office's staff and leaders includes its main problems. At night and on holidays, only warnings about the security of your account are sent. What is urgent is published. Only you know whether you have read a message.
+    zh: "审核结果、通知等告知类消息列在[/inbox/]的“消息”中，阅读状态仅本人可见。党建办人员和领导的每周摘要含本单位突出问题。"
+    en: "Outcomes, circulars and other news are under “Messages” in [/inbox/], and only you know whether you have read them. The weekly digest of an office's staff and leaders includes its main problems."
 
 - code: decided
   pages: ["/inbox/?view=done"]
   posts: [office, district_office]
+  rules: [to-do, reviewing#who-decides]
   question: {zh: "办错了，如何撤销？", en: "How do I undo a decision?"}
   answer:
-    zh: 您近30天办理的事项列在[/inbox/]的“已办”中，仅本人可见。还能撤销的，后面有“撤销”；一起通过的记录可一起撤销。撤销后，该事项不再列在“已办”中。
-    en: Your decisions of the last 30 days are under “Done” in [/inbox/], which nobody else sees. Those that can still be undone have the button “Undo”, and records that you approved together can be undone together. A decision that is undone leaves the list.
+    zh: "在[/inbox/]的“已办”中点击“撤销”；一起通过的记录可一起撤销。"
+    en: "Press “Undo” under “Done” in [/inbox/]. Records that you approved together can be undone together."
 
 - code: circulars
   pages: ["/assignments/?view=circulars", /circulars/]
   posts: [office, district_office]
+  rules: [burden#the-rules]
   question: {zh: "如何向下级发送通知？", en: "How do I send a circular to the organisations below?"}
   answer:
     zh: 已发通知列在[/assignments/]。发送前，系统显示全部收件人的预计阅读用时。通知不要求回复，也不要求报送落实情况；发送有误的可以撤回。
@@ -57,10 +60,11 @@
 - code: forms
   pages: [/forms/]
   posts: [secretary, office, district_office]
+  rules: [publishing#objections-and-refusals, publishing#copies, publishing#the-summary, publishing#the-next-period-and-changes]
   question: {zh: "报表如何下发、填报和汇总？", en: "How is a form published, answered and summed up?"}
   answer:
-    zh: 区级设置空表后下发，各单位即收到已按台账填好的报表，只需补填缺少的内容。自动带出的数字须到原记录中修改；记录不全的，可手工填写。汇总表注明未报或记录不全的情况，汇总方式可随时修改。报表须注明依据，与其他报表重复的须说明理由；按月填报的，每月自动下发，直至到期。
-    en: "The district publishes a blank form. Each organisation gets its own copy, filled from the records, and types only what nobody has recorded. A calculated number is corrected in its records, or typed if these are lacking. The summary says what it lacks, and its totals can be changed. A form needs a basis, and a reason if it repeats another. A monthly form opens again by itself until it expires."
+    zh: "报表由区级下发，各单位填报，系统汇总。"
+    en: "The district publishes a form, each organisation answers it, and the system sums it up."
   steps:
     - {zh: "下发：在[/filling/]上传空表，设置各栏后点击“{Publish it to the organisations below}”。", en: "To publish, upload the blank form in [/filling/], set its columns up, and press “{Publish it to the organisations below}”."}
     - {zh: "填报：在待办或[/filling/]中打开本单位的报表，补填后点击“{Submit}”。", en: "To answer, open your copy from the to-do list or [/filling/], type what is missing, and press “{Submit}”."}
@@ -69,6 +73,7 @@
 - code: meter
   pages: ["/filling/?view=burden", "/filling/?view=issuers", /filling/burden/]
   posts: [office, district_office, leader]
+  rules: [burden#the-rules]
   question: {zh: "基层每月的填报用时如何统计？", en: "How much time do the organisations below spend in a month, and how is it measured?"}
   answer:
     zh: 系统按党组织和月份累计用时、录入次数、报表数和通知数，不统计到个人，不统计在线时长。超过上限时，先提醒报表的制发单位。
@@ -77,18 +82,20 @@
 - code: policies
   pages: ["/settings/?view=policies", /policies/]
   posts: [district_office, leader]
+  rules: [burden#switches]
   question: {zh: "能否开启扫码签到、排名、要求上传照片等功能？", en: "Can features such as check-in by QR code, rankings or required photos be turned on?"}
   answer:
-    zh: 此类功能默认关闭。开启须登记文件依据，最长一年，不溯及既往，并向受影响的人员公开。部分功能一律不得开启。
-    en: They are all off by default. To turn one on, you must record the document it is based on. It stays on for at most one year and does not apply to the past. Everyone affected can see it. Some features have no switch and can never be turned on.
+    zh: "在[/settings/?view=policies]登记文件依据后开启。"
+    en: "Record the document that demands it in [/settings/?view=policies]."
 
 - code: visits
   pages: [/visits/, /home/visits/]
   posts: [office, district_office, secretary]
+  rules: [inspections#visits]
   question: {zh: "如何安排实地督查？", en: "How are visits planned?"}
   answer:
-    zh: 每个部门每年制定一项督查计划，其他检查内容一并纳入；未列入计划的不得开展。安排后支部即可查看。间隔不足的日期无法选用，系统会提示可合并开展的督查。
-    en: Each office has one inspection plan a year, and anything else it wants to check goes into that plan. Without a plan, there can be no visits. The branch sees a visit as soon as it is planned. If the date is too close to another visit, you cannot choose it, and the page tells you who you could go with.
+    zh: "先制定年度督查计划，再安排督查。间隔不足的，系统提示可合并开展的督查。"
+    en: "Make the yearly plan first, and then plan a visit. If its date is too close to another, the page tells you who you could go with."
   steps:
     - {zh: "党建办在[/visits/]的“{Annual plans}”中打开计划，点击“{Inspectors}”，将参加督查的人员列入名单。", en: "In an office, open the plan under “{Annual plans}” in [/visits/], press “{Inspectors}” and add the people who will take part in visits."}
     - {zh: "在督查页面输入姓名或拼音选择人员，排在第一位的带队，点击“{Send them}”；不得督查本人所在或任职的党组织。", en: "On the page of the visit, pick the people who will go by name or pinyin, the leader first, and press “{Send them}”. Nobody can inspect an organisation that they belong to or hold a post in."}
@@ -96,10 +103,11 @@
 - code: findings
   pages: [/findings/, /letters/]
   posts: [secretary, office, district_office]
+  rules: [inspections#findings, false-records]
   question: {zh: "督查发现的问题如何整改、销号？", en: "How is a finding corrected and closed?"}
   answer:
-    zh: 先限期整改：填写整改措施和责任人，完成后申请销号，由其他人员验收，并适时开展回头看。按期整改的不扣分；对红灯党组织先帮扶、后发文督办。
-    en: You get time to correct it first. Write one sentence that says what will be done and who is responsible. Submit it when the work is done. Another person then accepts it and closes the finding, and it is checked again some time later. If you correct it on time, you lose no points. An organisation with a red light gets help first. Letters come only after that.
+    zh: "填写整改措施和责任人，完成后申请销号。"
+    en: "Write what will be done and who is responsible, and submit it when the work is done."
   steps:
     - {zh: "支部在[/findings/]点击“{Findings for us to correct}”，查看整改内容、期限和帮扶人员。", en: "In a branch, open [/findings/] and press “{Findings for us to correct}”. You can see what to correct, by when and who will help."}
     - {zh: "党建办在督查页面点击“{Findings to correct}”，仅选择确需整改的问题。", en: "In an office, open the page of the visit and press “{Findings to correct}”. Choose only what really needs to be corrected."}
@@ -128,10 +136,11 @@
 - code: draws
   pages: [/draws/, /visits/rounds/]
   posts: [office, district_office, secretary]
+  rules: [inspections#random-draws]
   question: {zh: "随机抽取如何进行？如何保证公正？", en: "How does the random draw work, and how do I know that nobody chose the result?"}
   answer:
-    zh: "先公布名册，再以当众掷出的骰子点数或开奖号码确定结果，任何人无法预知。走访暗查的名单先行密封，全部督查结束后公开。无需登录即可在公开页面下载文件、验证结果。"
-    en: The draw list is published first. Then dice thrown in public or lottery numbers decide the result, so nobody can know it in advance. For unannounced visits, the result is sealed and made public after the last visit. Anyone can download the files from the public page of draws, without signing in, and repeat the draw.
+    zh: "随机抽取在年度督查计划中办理。"
+    en: "A draw begins in the yearly plan of inspections."
   steps:
     - {zh: "党建办在年度计划里点击“{Open a round}”，再点击“{Prepare the draw}”。", en: "In its yearly plan, an office presses “{Open a round}”, then “{Prepare the draw}”."}
     - {zh: "填写抽取数量和见证人，点击“{Publish the draw list}”。", en: "Enter how many to draw and who the witnesses are, then press “{Publish the draw list}”."}
@@ -140,18 +149,20 @@
 - code: samples
   pages: [/samples/]
   posts: [secretary, district_office]
+  rules: [inspections#samples]
   question: {zh: "如何评阅记录质量？评阅人如何确定？", en: "How is the quality of records checked, and why am I asked to read one?"}
   answer:
-    zh: 系统从已审核的记录中随机抽取5%，不显示姓名，请其他街道的支部书记评阅，每人每月至多一份，可以谢绝。评阅意见不计分，供复核时参考；抽取结果可自行验证。
-    en: Five per cent of approved records are drawn at random. Names are hidden, and secretaries from other streets read the records. You get at most one a month, and you can decline. The answers give no score, but show which approvals most need a second look. With the seed, anyone can repeat the draw to check it.
+    zh: "抽中的记录由系统分配给评阅人，打开后填写意见或谢绝。"
+    en: "The system assigns each drawn record to a reader. Open it, and answer or decline."
 
 - code: second-looks
   pages: [/samples/verdicts/]
   posts: [office, district_office]
+  rules: [reviewing#the-second-look]
   question: {zh: "已通过的记录如何复核？", en: "How does an approved record get a second look?"}
   answer:
-    zh: 存疑通过的记录和每月随机抽中的记录列入复核。存疑的任务复核通过后计入得分；复核退回的，记录退回支部，并计入原审核单位的考核。不能复核本人经手的记录；已计入锁定结果的，解锁后方可退回。
-    en: Records that were approved in spite of doubts, and those of the monthly draw, wait for a second look. Doubted duties count in a score once the approval is upheld. An overturned record goes back to its branch and counts against the office that approved it. Nobody judges a record that they had a part in. An approval on which locked results rest can be overturned only after unlocking.
+    zh: "存疑通过的记录和每月随机抽中的记录列入复核。已计入定案结果的，解锁后方可退回。"
+    en: "Records that were approved in spite of doubts, and those of the monthly draw, wait for a second look. Unlock any results that rest on an approval before you overturn it."
   steps:
     - {zh: "在[/inbox/]打开该记录，点击“{Uphold the approval}”或“{Overturn the approval}”。", en: "Open the record in [/inbox/], and press “{Uphold the approval}” or “{Overturn the approval}”."}
     - {zh: "结论有误的，在记录页面点击“{Revoke the verdict}”。", en: "If the verdict was wrong, press “{Revoke the verdict}” on the record's page."}
@@ -159,10 +170,11 @@
 - code: batches
   pages: [/samples/imports/, /samples/quarters/]
   posts: [office, district_office]
+  rules: [reviewing#one-verdict-on-the-past, reviewing#quarters-entered-in-their-last-days]
   question: {zh: "导入的往期会议和事后修改的记录如何复核？", en: "How are imports of earlier months and later corrections judged?"}
   answer:
-    zh: 导入以前月份的会议、季度结束后修改记录、季末集中补录的，每批由党建办作一个结论，页面列出每种结论下各支部的得分。复核前，已通过的记录照常计算。不能复核本人经手的内容；结论可以撤销。
-    en: An import of earlier months, a branch's corrections to a finished quarter, and a quarter that was entered in its last days each get one verdict. The page shows every branch's score after each answer. Until then, approved records count as they were entered. Nobody judges their own work, and a verdict can be withdrawn.
+    zh: "每批作一个结论，页面列出每种结论下各支部的得分。"
+    en: "Each batch gets one verdict. The page shows every branch's score after each answer."
   steps:
     - {zh: "在[/inbox/]打开该批，点击“{True and on time}”“{True but late}”或“{Not accepted}”。", en: "Open the line in [/inbox/], and press “{True and on time}”, “{True but late}” or “{Not accepted}”."}
 

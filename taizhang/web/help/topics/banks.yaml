@@ -2,10 +2,11 @@
 - code: question-banks
   pages: [/exams/banks/, /exams/banks/new/, /exams/questions/]
   posts: [office, district_office]
+  rules: [exams#importing-questions]
   question: {zh: "如何将 Word 或 Excel 试题导入题库？", en: "How do I get the questions of a Word or Excel file into a bank?"}
   answer:
-    zh: 文件无需调整格式。答案可位于单独一列、括号内、题目下方或卷末，也可在 Word 中以加粗、颜色标出。导入前可逐题预览；无法识别的试题单独列出，可当场补充。重复试题不再导入，导入后可撤销。
-    en: "You need not reformat the file. Answers may be in a column, in brackets, below each question or at the end, or be bold or coloured in Word. You see how each question was read before it is imported. Unclear ones are listed for you to complete. Duplicates are skipped, and an import can be undone."
+    zh: "文件无需调整格式，答案也可在 Word 中以加粗、颜色标出。导入后可撤销。"
+    en: "You need not reformat the file, and answers may also be bold or coloured in Word. An import can be undone."
   steps:
     - {zh: "在[/learning/]的“{Exams}”打开“{Question banks}”，点击“{New bank}”，选择文件。", en: "Under “{Exams}” in [/learning/], open “{Question banks}”, press “{New bank}” and choose the file."}
     - {zh: "核对识别结果后导入。表格的行列识别有误的，可当场修改。", en: "Check the questions as they were read, then import them. In a table, you can correct how any row or column is read."}
@@ -13,6 +14,7 @@
 - code: exam-papers
   pages: [/exams/papers/, /exams/papers/new/]
   posts: [office, district_office]
+  rules: [exams]
   question: {zh: "如何组卷？", en: "How do I make a paper?"}
   answer:
     zh: 填写各题型的题数和分值，也可按章节指定。试题随机抽取，结果可随时验证。此后修改或停用试题，不影响已生成的试卷。尚待参加考试的人员无法查看相关题库。试卷开放练习后，下级党组织方可使用。

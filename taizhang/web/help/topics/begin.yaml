@@ -3,6 +3,7 @@
 - code: today
   pages: [/]
   posts: [secretary, recorder, office, district_office, leader, member, system_admin, security_admin, audit_admin]
+  rules: [to-do, navigation#the-menu]
   question: {zh: "如何使用首页？", en: "How do I use the home page?"}
   answer:
     zh: 首页按岗位显示当前应办理的工作。兼任多个岗位的，可在页面上方切换。没有岗位的党员，首页即本人页面。
@@ -18,6 +19,7 @@
 - code: first-days
   pages: []
   posts: [district_office, system_admin, security_admin]
+  rules: [counting#beginning-during-a-year]
   question: {zh: "系统安装后，应先完成哪些工作？", en: "The system has just been installed. What do I do first?"}
   answer:
     zh: "首页的“{What comes next}”依次列出各步骤及完成情况，点击名称即可办理。首条记录审核通过后，该清单不再显示。"
@@ -56,6 +58,7 @@
 - code: languages
   pages: []
   posts: [secretary, recorder, office, district_office, leader, member]
+  rules: [navigation#english-pages]
   question: {zh: "如何切换语言、深色模式或放大字体？", en: "How do I change the language, the colours or the text size?"}
   answer:
     zh: 在右上角的个人菜单中选择语言（简、繁、EN）和外观（跟随系统、浅色、深色）；未登录时在页脚选择。语言设置随账号保存，姓名和党组织名称不作转换。
@@ -66,6 +69,7 @@
 - code: search
   pages: [/search/, /site-map/]
   posts: [secretary, office, district_office, leader]
+  rules: [navigation#the-search-box]
   question: {zh: "搜索框可查询哪些内容？", en: "What can the search box find and answer?"}
   answer:
     zh: 可按汉字、拼音或首字母（如“淮河社区”输入hhsq）查找党组织和党员，也可直接输入“哪些支部是红灯”“起草月报”。问题中有无法识别或暂不支持的词语时，不予作答，并标明该词语。
@@ -78,12 +82,12 @@
 - code: burden
   pages: []
   posts: [secretary, recorder, member]
+  rules: [burden#the-rules, burden#switches]
   question: {zh: "系统有哪些基层减负措施？", en: "How does the system keep my workload low?"}
   answer:
-    zh: 不打卡、不定位、不刷脸，不按登录和在线时长计分，默认不要求照片、不排名，夜间和节假日仅发送账号安全提醒，已报内容不重复填报。
-    en: It never requires check-ins, locations, face scans or the same data twice, and gives no points for signing in or time online. By default it requires no photos and shows no rankings. At night and on holidays it sends only warnings about the security of your account.
+    zh: "不打卡、不定位、不刷脸，已报内容不重复填报。"
+    en: "It never requires check-ins, locations, face scans or the same data twice."
   steps:
-    - {zh: "要求照片、党组织排名等功能，须由{district}级登记依据文件和期限后方可开启。", en: "To require photos or to rank organisations, the {district} must record a document and an end date."}
     - {zh: "认为报表重复或事项多余的，可提出意见，将予编号并限期答复。", en: "Tell us about repeated forms or useless tasks. You get a number, a deadline and an answer."}
 
 - code: mine

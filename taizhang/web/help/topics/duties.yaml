@@ -2,17 +2,18 @@
 - code: duties
   pages: ["/ledger/?view=duties", /duties/]
   posts: [secretary, recorder, leader]
+  rules: [counting#how-often-a-branch-meets, counting#the-outcome-of-a-duty]
   question: {zh: "任务如何产生？依据是什么？", en: "Where do duties come from, and why do I have to do them?"}
   answer:
-    zh: 任务根据制度清单和党组织的类别、是否设有支委会和党小组等情况自动生成。打开任务可查看应办事项、最近的期限和依据。
-    en: "They are calculated automatically from the rule pack and the facts about your organisation: whether it has a committee or Party groups, and its category. Open a duty to see what is to be done, by when, and on which basis. No one adds them at short notice."
+    zh: "任务根据制度清单自动生成。打开任务可查看应办事项、最近的期限和依据。"
+    en: "They follow from the rule pack. Open a duty to see what is to be done, by when, and on which basis."
   steps:
-    - {zh: "到期后一般还有几天宽限，任务页面随之显示新的期限；在此期间完成的不算逾期，记为“补开”。", en: "Most duties have a few days of grace after their due day, and their page then shows the last of these. A duty completed by then is not overdue, and is shown as made up for."}
     - {zh: "已逾期的，可在任务页面点击“{If it cannot be made up for, give an explanation}”填写原因，多个月份可一并说明；由上级决定免办、记为未开展或要求补办。", en: "On the page of an overdue duty, press “{If it cannot be made up for, give an explanation}” and give the reason in one sentence. You can explain several months at once. The office above then waives the duty, records it as not done, or asks you to complete it after all."}
 
 - code: not-applicable
   pages: [/duties/not-applicable/, /ledger/not-applicable/]
   posts: [secretary]
+  rules: [scores#how-a-score-is-calculated]
   question: {zh: "未设支委会的支部是否会被扣分？", en: "Our branch has no committee. Will we lose points?"}
   answer:
     zh: "不扣分。不适用的制度不计入应完成总数，详见[/ledger/]下方的“{Requirements that do not apply, and why}”。实际情况与名册不符的，请先修改名册。"
@@ -21,17 +22,18 @@
 - code: light
   pages: []
   posts: [secretary, office, district_office, leader]
+  rules: [counting#traffic-lights]
   question: {zh: "绿灯、黄灯、红灯各表示什么？", en: "What do the green, yellow and red lights mean?"}
   answer:
-    zh: 灯色按已逾期和即将到期的任务数确定，默认两项以内为绿灯，三至六项为黄灯，七项及以上为红灯。首页的草稿等其他事项不计入，因此有三件以上的事要办，也可能是绿灯。灯色仅作提醒，不是考核结果；上级比支部晚一天看到。
-    en: "They count duties that are overdue or due soon, not everything on the home page. By default, up to two is green, three to six is yellow, and more is red. The colour is a reminder, not an assessment result. The office above sees it a day after the branch."
+    zh: "灯色表示未完成任务的多少，仅作提醒。"
+    en: "The colour says how many duties are unfinished. It is only a reminder."
   steps:
-    - {zh: "计入的任务都列在支部首页，已逾期的排在前面。已送审或已说明原因的不计入支部，但缺少议题等无法认定的记录仍计入；审核超时的计入上级。距到期超过两周的任务暂不计入。", en: "A branch's home page lists the items that the light counts, the overdue ones first. Items that you have submitted, or have said can no longer be done, do not count against the branch, unless the record cannot count, as one without topics cannot. If they wait too long, they count against the office above. Duties that are due in more than two weeks do not count yet."}
-    - {zh: "连续两天红灯且有任务超过期限的，自动列为上级的帮扶事项，不扣分。", en: "Two red days in a row with a missed due day lead to a support task for the office above. It costs no points."}
+    - {zh: "计入的任务都列在支部首页，已逾期的排在前面。", en: "A branch's home page lists the items that the light counts, the overdue ones first."}
 
 - code: points
   pages: [/points/]
   posts: [secretary, member, leader]
+  rules: [counting#points]
   question: {zh: "积分如何计算？能否手工加分？", en: "Where do points come from? Can anyone add points by hand?"}
   answer:
     zh: 记录审核通过后按制度清单自动计分，每笔均可查看对应活动，此类积分不能手工录入。有误的可更正积分，原记录保留。
@@ -55,6 +57,7 @@
 - code: ledger
   pages: [/ledger/, /me/ledger/]
   posts: [secretary, office, district_office, leader]
+  rules: [counting#completion, earlier-periods, work-books]
   question: {zh: "如何查询、导出、打印台账？", en: "How do I search, export and print the ledger?"}
   answer:
     zh: "[/ledger/]按党组织和月份列出完成情况，点击格子可查看任务和记录；可切换时段和制度。"
@@ -67,16 +70,18 @@
 - code: briefing
   pages: []
   posts: [secretary, office, district_office, leader]
+  rules: [briefings, briefings#the-handover-list]
   question: {zh: "如何打印情况一览和书记交接清单？", en: "How do I print a briefing, or a secretary's handover list?"}
   answer:
-    zh: "在首页或党组织的页面点击“{Briefing}”，可查看或下载。数字与台账一致，未登记和待审核分开列出，不排名。"
-    en: "Press “{Briefing}” on the home page or on an organisation's page, to read or download it. It agrees with the ledger, tells what is not recorded from what awaits review, and ranks nobody."
+    zh: "在首页或党组织的页面点击“{Briefing}”，可查看或下载。"
+    en: "Press “{Briefing}” on the home page or on an organisation's page, to read or download it."
   steps:
     - {zh: "书记交接时，在支部情况一览的下方下载“{Handover list}”，由新老书记和监交人签字。", en: "When a secretary changes, download the “{Handover list}” below the branch's briefing, for both and a witness to sign."}
 
 - code: indicators
   pages: [/indicators/]
   posts: [secretary, office, district_office, leader]
+  rules: [statistics#reading-a-table]
   question: {zh: "如何查询数据、生成统计表？", en: "How do I get a number, or a table of statistics?"}
   answer:
     zh: "打开[/indicators/]，选择常用表或输入指标（如“女党员占比”），再选择行、列、范围和时段，如行选街道、列选月份。数据均根据记录计算，无需支部报送。"
@@ -101,12 +106,11 @@
 - code: scores
   pages: [/scores/]
   posts: [secretary, office, district_office, leader]
+  rules: [scores#how-a-score-is-calculated, scores#the-default-schemes, scores#how-the-grade-is-decided, scores#what-counts-after-a-period-is-closed]
   question: {zh: "考核得分如何计算？能否提出异议？", en: "How is a score calculated, and can we object to it?"}
   answer:
-    zh: "在[/scores/]选择考核期，页面显示当前环节及应办事项；点击下级名称可查看其得分和失分原因。在“{How the score was calculated}”中可逐层查看任务、记录、免办和评分理由。尚无数据的不按零分计，不适用的不参与计分；汇总前均为暂计得分。"
-    en: "Choose the period in [/scores/], which shows its present step. A name in the list opens that organisation's score with its causes. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark with a written reason. Missing data does not count as zero, and anything that does not apply is not counted in the total. All scores are provisional until the period is closed."
+    zh: "在[/scores/]选择考核期，页面显示当前环节及应办事项；点击下级名称可查看其得分和失分原因。在“{How the score was calculated}”中可逐层查看任务、记录、免办和评分理由。"
+    en: "Choose the period in [/scores/], which shows its present step. A name in the list opens that organisation's score with its causes. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark."
   steps:
     - {zh: "汇总前不向支部显示等次，待办和待审核的任务列为“{Not counted yet}”。上级可在“{What would change the grade}”中查看可提升等次的事项。", en: "A branch sees no grade before the period is closed, and what is still to do or awaits review is “{Not counted yet}”. Its office also sees “{What would change the grade}”."}
     - {zh: "公示期内可点击“{Object}”，写明异议事项和理由，由未参与相关评分的人员书面答复。", en: "During the preview, press “{Object}” and say which part is wrong and why. Someone who gave none of these marks will answer in writing."}
-    - {zh: "再次公示时计入成立的异议和按时报送的记录，并列出变动；公布后可查看结果运用情况。", en: "A second preview takes in upheld objections and records that were submitted in time, and lists the changes. After publication, you can see what the results are used for."}
-    - {zh: "不按得分排名。依据文件开启排名的，也仅在同类党组织达到规定数量时显示位次。", en: "Organisations are not listed by score or ranked. Ranking can be switched on only if there is a documented basis. Even then, a rank is shown only within the same category, and only if it has enough organisations."}

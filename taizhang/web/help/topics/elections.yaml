@@ -2,10 +2,11 @@
 - code: elections
   pages: [/elections/, /elections/new/]
   posts: [secretary, office, district_office]
+  rules: [elections, elections#rules, elections#voting-and-counting]
   question: {zh: "任期将满，如何办理换届选举？", en: "Our term is ending. How do we hold the election?"}
   answer:
-    zh: 届满前6个月，首页予以提醒。到会人数不少于应到会人数的五分之四方可选举，得票超过应到会人数的半数方可当选；票数相等或当选人数不足时，系统列出下一轮候选人。报送结果时自动生成会议记录，无需另行登记。新旧职务于上级审核通过当天交接。
-    en: "Your home page reminds you six months ahead. Four fifths of those entitled must be present, and a candidate needs the votes of more than half of all entitled. After a tie, or if too few are elected, the next round is set up for you. The meeting is entered once: submitting the result records it. The elected members take over the posts on the day the office above confirms."
+    zh: "任期将满时，首页予以提醒。报送结果时自动生成会议记录，无需另行登记。"
+    en: "Your home page reminds you before the term ends. The meeting is entered once: submitting the result records it."
   steps:
     - {zh: "换届的党组织在[/elections/]点击“{Prepare the election}”，核对应到会人员，勾选候选人，打印选票。", en: "In the organisation that elects, open [/elections/], press “{Prepare the election}”, check who counts, tick the candidates and print the papers."}
     - {zh: "当天先“{Call the roll}”，再“{Enter the count}”，也可以整轮改用手机投票。监票人和计票人必须到会。计票后可“{Show the result in the room}”。", en: "On the day, press “{Call the roll}” and then “{Enter the count}”, or hold the whole round on phones. Scrutineers and tellers must be present. After the count, press “{Show the result in the room}”."}
@@ -14,10 +15,11 @@
 - code: by-election
   pages: [/elections/new/]
   posts: [secretary, office, district_office]
+  rules: [elections#by-elections]
   question: {zh: "班子出现缺额，如何补选？", en: "Our committee has a vacancy. How do we hold a by-election?"}
   answer:
-    zh: 委员离任后，首页“稍后办理”和党组织页面显示缺额。补选只选空缺的名额，程序与换届选举相同，本届任期不变，也不计为换届。委员报上级备案，书记、副书记报上级批准，自上级审核通过当天起任职。
-    en: "When a member leaves the committee, the vacancy is shown under later work and on the organisation's page. A by-election fills only the vacant seats, in the same steps as any election. It leaves the term as it is. The office above puts commissioners on file and approves a secretary or deputy, and the posts begin on that day."
+    zh: "委员离任后，首页“稍后办理”和党组织页面显示缺额。"
+    en: "When a member leaves the committee, the vacancy is shown under later work and on the organisation's page."
   steps:
     - {zh: "点击缺额旁的“{Prepare the by-election}”。未显示缺额的，在[/elections/]点击“{Prepare the election}”，再点击“{Only fill a vacant seat instead}”。", en: "Press “{Prepare the by-election}” beside the vacancy. If none is shown, open [/elections/], press “{Prepare the election}” and then “{Only fill a vacant seat instead}”."}
     - {zh: "勾选候选人，下载请示，填写离任原因后报上级；收到批复后召开大会，清点人数、录入计票结果。", en: "Tick the candidates, write the reason for the vacancy into the request, and send it to the office above. Once it has replied, call the roll and enter the count."}

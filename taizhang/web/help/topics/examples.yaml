@@ -1,6 +1,7 @@
 - code: form-examples
   pages: []
   posts: [secretary, office, district_office]
+  rules: [filling#the-file-that-comes-back]
   question: {zh: "自动填表时，如何处理示例行和公式？", en: "What becomes of the examples and formulas of a form?"}
   answer:
     zh: "示例行经确认后替换，日期按示例的格式填写。合计等常用公式自动计算；尚无结果或需要核对的公式，以及原表遗留的内容，在下载前列出。"

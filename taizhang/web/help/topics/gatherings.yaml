@@ -2,6 +2,7 @@
 - code: birthdays
   pages: [/people/birthdays/, /birthdays/cards/, /me/birthday/]
   posts: [secretary, recorder, office]
+  rules: [members#the-certificate-and-50-years-in-the-party]
   question: {zh: "如何查看和登记本月的政治生日？", en: "Whose political birthday is it this month, and how is it recorded?"}
   answer:
     zh: 政治生日即入党纪念日，可结合主题党日集体开展，每人每年只计一次。2月29日入党的，平年按2月28日计；预备党员转正后列入；未登记入党时间的，请先在党员页面补填。
@@ -13,17 +14,19 @@
 - code: cadres
   pages: [/people/cadres/]
   posts: [office, district_office]
+  rules: [cadres]
   question: {zh: "领导干部过双重组织生活的情况在哪里看？", en: "Where do I see whether leading cadres attend their own branch?"}
   answer:
-    zh: "在[/people/]的“{Double organisational life}”按月查看。情况取自所在支部各次活动的到会名单，支部不必另行登记。请假不显示事由；记录没有名单的显示“未记录”，不算缺席。"
-    en: "See “{Double organisational life}” in [/people/]. It is read from the rolls of each cadre's branch, which records nothing more. Leave is shown without its reason. A record without a roll is not an absence."
+    zh: "在[/people/]的“{Double organisational life}”按月查看。"
+    en: "See “{Double organisational life}” in [/people/]."
 - code: assignments
   pages: [/assignments/, /assignments/new/]
   posts: [secretary, recorder, office, district_office, leader]
+  rules: [assignments, assignments#by-hand, assignments#demands-of-documents]
   question: {zh: "如何交办事项，怎样知道谁还没有办？", en: "How do I give an assignment, and see who has not done it?"}
   answer:
-    zh: 交办事项、通报要求、重点事项和会议议定事项都列在[/assignments/]，并进入承办单位的待办。承办单位按交办要求回复文字或提交文件，无需回复的点击一次即可完成；通报要求在所列事项办完后自动记为完成。交办计入基层负担，不能用来收表格，也不影响考核得分。
-    en: "[/assignments/] lists assignments, the requirements of bulletins, key items and the decisions of meetings. Each is on its organisation's to-do list, and is closed with a written answer, a file or one click, as its giver chose. A requirement ends by itself when its matters are dealt with. An assignment counts on the burden meter, cannot collect a table, and changes no score."
+    zh: "交办事项、通报要求、重点事项和会议议定事项都列在[/assignments/]，并进入承办单位的待办。"
+    en: "[/assignments/] lists assignments, the demands of bulletins, key items and the decisions of meetings. Each is on its organisation's to-do list."
   steps:
     - {zh: "党建办在[/assignments/]点击“{Create an assignment}”，写明事项、期限和回复方式，勾选承办单位。", en: "In [/assignments/], an office presses “{Create an assignment}”, writes what and by when, chooses how to answer, and ticks the organisations."}
     - {zh: "承办单位在待办中打开该事项，点击“{Send the reply}”或“{Send the file}”；无需回复的点击“{Mark as done}”。", en: "Each organisation opens it from its to-do list and presses “{Send the reply}” or “{Send the file}”, or else “{Mark as done}”."}
@@ -31,6 +34,7 @@
 - code: committees
   pages: [/committees/, /committees/new/, /committees/decisions/]
   posts: [office, district_office]
+  rules: [assignments#decisions-of-committee-meetings]
   question: {zh: "常委会、领导小组会的议定事项如何跟踪到完成？", en: "How are the decisions of a committee followed until they are done?"}
   answer:
     zh: 每次会议只登记一次，按类别和年度自动编号。议定事项明确责任单位和期限后，即列为该单位的任务；未完成的自动列入同类会议的下次议程。议程和纪要可下载为Word或PDF文件。

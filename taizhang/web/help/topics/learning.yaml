@@ -2,16 +2,18 @@
 - code: hours
   pages: [/learning/, /me/hours/]
   posts: [member, secretary, office, district_office]
+  rules: [study]
   question: {zh: "学时如何计算？", en: "Where do the hours of study come from?"}
   answer:
-    zh: 学时无需另行填报。已登记起止时间的支部学习、培训班签到和送学上门均自动计入，时间重叠的只计一次。党员可查看本人明细，支部可查看本支部党员，上级仅可查看汇总，不作排名。
-    en: "Nobody reports hours. Study that the branch recorded with a start and an end, attendance at courses and lessons at home count by themselves; time that overlaps counts once. Members see their own rows, a branch its members, offices only totals. Nobody is ranked."
+    zh: "学时自动计入。党员可查看本人明细，支部可查看本支部党员，上级仅可查看汇总。"
+    en: "Hours count by themselves. Members see their own rows, a branch its members, and offices only totals."
   steps:
     - {zh: "学习未计入学时的，通常是记录缺少起止时间，可请支部在记录的“{Add photos or further details}”中补填。", en: "If a gathering is not counted, its record usually has no times. The branch can add them on the record's page, under “{Add photos or further details}”."}
     - {zh: "支部在[/learning/]点击党员姓名，再点击“{Record a lesson at home}”。", en: "As a branch, open a name in [/learning/] and press “{Record a lesson at home}”."}
 - code: courses
   pages: [/learning/courses/, /learning/sessions/, /me/courses/]
   posts: [member, secretary, office, district_office]
+  rules: [study]
   question: {zh: "如何开办培训班、报名和签到？", en: "How do we offer a course, invite members and take attendance?"}
   answer:
     zh: 开班时确定名额，也可分配给下级党组织。受邀党员在[/me/]自行答复，或由支部代为登记；按报名先后录取，满员后列入候补，依次递补。每场签到一次，学时和培训台账随之更新。

@@ -2,20 +2,22 @@
 - code: recounts
   pages: [/visits/recounts/]
   posts: [office, district_office, secretary]
+  rules: [inspections#visits]
   question: {zh: "实地督查时如何核对记录？", en: "How are records checked during a visit?"}
   answer:
-    zh: 系统于督查当天早晨随机抽取三条记录，事先无法得知；督查人员也可增选。在所报人数旁填写核实人数，不一致的注明可能的原因。原记录、积分和任务均不受影响。
-    en: "Three records are drawn at random on the morning of the visit. No one knows in advance which ones. Inspectors can also choose more. They enter the number of people they found next to the number reported. If the two differ, they add the possible reason. The original record, its points and its duties do not change."
+    zh: "在所报人数旁填写核实人数，不一致的注明可能的原因。督查人员也可增选记录。"
+    en: "Enter the number of people that you found next to the number reported. If the two differ, add the possible reason. You can choose further records."
   steps:
     - {zh: "在[/visits/]打开本次督查，点击“{Recounted records}”旁的“全部”。", en: "In [/visits/], open the visit and select “All” next to “{Recounted records}”."}
     - {zh: "填写有误的可撤回或修改，原内容一并保留。", en: "If you make a mistake, you can undo or correct it. The original entry is also kept."}
 - code: oddities
   pages: [/visits/oddities/]
   posts: [office, district_office, secretary]
+  rules: [inspections#anomalies]
   question: {zh: "什么是“疑点”？是否扣分？", en: "What are anomalies, and do they cost points?"}
   answer:
-    zh: 系统列出四类情况供人工核实：照片曾在其他日期使用、两个党组织的会议记录雷同、同一人同时出现在两处、全季度的记录集中在季末录入。此类情况常有正当原因，不扣分、不通报、不影响考核。认定标准见制度清单。
-    en: "The system lists four things for a person to look at: a photo already used on another date, very similar minutes from two organisations, one person in two places at once, and a quarter's records all entered at its end. There is often a good reason, so no points are deducted, nothing is made public and no assessment is affected. The rule pack says when something is listed."
+    zh: "疑点由系统列出，供人工核实，认定标准见制度清单。"
+    en: "The system lists anomalies for a person to look at. The rule pack says when something is listed."
   steps:
     - {zh: "在[/visits/]点击“{Anomalies}”，打开其中一条可查看有关记录。", en: "In [/visits/], press “{Anomalies}” and open one to see the records it is about."}
     - {zh: "所涉党组织可在“{Explain it}”中简要说明原因。", en: "The organisation concerned can write one sentence about the reason under “{Explain it}”."}

@@ -2,6 +2,7 @@
 - code: review
   pages: [/inbox/, /reviews/]
   posts: [office, district_office, leader]
+  rules: [to-do#deciding, reviewing#who-decides, reviewing#returned-work, reviewing#records-that-need-checking]
   question: {zh: "如何办理待办？能否批量审核？", en: "How do I work through my to-do page, and can I review several records at once?"}
   answer:
     zh: "[/inbox/]的“{inbox|For me}”只列您现在就能办的事，最急的在前。右侧是需要审核的内容和通过后的结果，办完一件自动打开下一件。不能审核本人送审的记录。"
@@ -9,23 +10,23 @@
   steps:
     - {zh: "同意的点击“{decision|Approve}”；不同意的点击“{Send back}”并写明理由。退回记录时选择“{Part in question}”，支部可直接定位到该栏。", en: "Press “{decision|Approve}”, or press “{Send back}” and say why. If you choose the “{Part in question}” of a record, the branch's form opens there."}
     - {zh: "没有疑问的记录合为一行，可一起通过；数量较多时，点击“{List of records to review}”。", en: "Records without doubts share one row, and are approved together. For many records, open “{List of records to review}”."}
-    - {zh: "有疑问的记录须逐条写明意见，通过后标记仍然保留。支部申请修改已通过的记录的，通过前仍以原记录为准。", en: "A doubtful record needs a sentence from you, and keeps its mark after approval. If a branch asks to change an approved record, the old version counts until you approve."}
     - {zh: "催办见“{inbox|Waiting}”；撤销见“{inbox|Done}”。", en: "To remind others, open “{inbox|Waiting}”. To undo a decision, open “{inbox|Done}”."}
 
 - code: helping
   pages: []
   posts: [office, district_office]
+  rules: [counting#traffic-lights, waivers#waiving-duties]
   question: {zh: "如何确定需重点指导的支部？", en: "How do I know which branch needs help?"}
   answer:
-    zh: "首页的“{What needs attention}”列出未完成事项最多的党组织，可打开了解原因；点击红灯、黄灯的数量可查看全部名单。连续两天红灯且有任务超过期限的，自动列为限期办理的帮扶事项。"
-    en: "“{What needs attention}” on the home page names those with most unfinished items. Open one to see why, or select the number of red lights for all of them. Two red days with a missed due day start a support task."
+    zh: "首页的“{What needs attention}”列出未完成事项最多的党组织，可打开了解原因；点击红灯、黄灯的数量可查看全部名单。"
+    en: "“{What needs attention}” on the home page names those with most unfinished items. Open one to see why, or select the number of red lights for all of them."
   steps:
-    - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见；核心制度或当季过半任务须报上级审核。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason. Essential duties, or most of a quarter, await a review."}
-    - {zh: "督查须先列入年度计划，对同一党组织的两次督查须满足间隔要求。", en: "Visits must be in the yearly plan, with enough time between two to the same organisation."}
+    - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason."}
 
 - code: reminding
   pages: ["/inbox/?view=others"]
   posts: [office, district_office]
+  rules: [reminding#what-is-owed-to-an-office, reminding#the-message]
   question: {zh: "如何催办？", en: "How do I remind those who are behind?"}
   answer:
     zh: "点击首页的“{Remind those who are behind}”，可查看各党组织尚未完成的事项、书记和电话；再点击“{Copy the reminder}”，即可粘贴到工作群。"
@@ -34,6 +35,7 @@
 - code: organizations
   pages: [/organizations/, "/settings/?view=staffing", /staffing/]
   posts: [office, district_office]
+  rules: [members#merging-organisations]
   question: {zh: "如何办理党组织的成立、更名、合并和隶属调整？", en: "How do I set up, rename, merge or move an organisation?"}
   answer:
     zh: 均按生效日期办理，以往台账仍按当时的隶属关系统计。合并、拆分可先预览再确认。
@@ -45,12 +47,13 @@
 - code: people
   pages: [/people/]
   posts: [secretary, office]
+  rules: [members#unlikely-values, waivers#confirming-exempt-members]
   question: {zh: "如何维护党员名册？", en: "How do I keep the register of members up to date?"}
   answer:
     zh: "[/people/]中每人只登记一次，按身份证号或姓名识别。电话和身份证号默认仅显示部分，查看完整号码须填写理由，本人可查询查看记录。"
     en: "In [/people/], each person is registered only once and is identified by identity number or name. Phone and identity card numbers are hidden. To see them, you must give a reason, and the person can see who has viewed them."
   steps:
-    - {zh: "在党员的页面点击“{Transfer}”办理转接；支部登记介绍信的，经接收支部确认后转入。经批准不参加活动的，点击“{Exempt from attending}”。", en: "On the person's page, press “{Transfer}” or “{Exempt from attending}”. A branch's letter of introduction takes effect when the receiving branch confirms it."}
+    - {zh: "在党员的页面点击“{Transfer}”办理转接，调到另一个支部；经批准不参加活动的，点击“{Exempt from attending}”。", en: "On the person's page, press “{Transfer}” or “{Exempt from attending}”."}
 
 - code: branch-members
   pages: []
@@ -63,6 +66,7 @@
 - code: imports
   pages: ["/settings/?view=imports", /imports/]
   posts: [office, district_office]
+  rules: [importing, importing#the-preview, importing-rosters#rosters, importing-rosters#a-later-file]
   question: {zh: "现有名单能否直接导入？", en: "Can I import the lists that I already have?"}
   answer:
     zh: 可以。党组织一览表、党员名册、书记名单可一并上传，版式、顺序不限。上传后先预览新增和修改的内容；存在错误行时整批暂不导入，可排除错误行，或修改后重新上传。
@@ -75,10 +79,11 @@
 - code: importing-meetings
   pages: []
   posts: [office, district_office]
+  rules: [importing-meetings#what-a-row-needs, importing-meetings#next-months-list, importing-meetings#review]
   question: {zh: "其他系统或表格中已有的会议，还要重新登记吗？", en: "Must meetings that are in another system be typed again?"}
   answer:
-    zh: 不需要。导出会议台账后上传即可，每条记录注明来源，已登记的会议不会重复导入。没有参会名单的，到会情况记为未记录或只记人数，不计党员个人的积分和学时。
-    en: "No. Export their list and upload it. Each record names its source, and meetings that are recorded already are recognised. Without names, attendance is unknown or only a number, and members get neither points nor hours."
+    zh: "不需要。导出会议台账后上传即可，每条记录注明来源。"
+    en: "No. Export their list and upload it. Each record names its source."
   steps:
     - {zh: "在[/settings/?view=imports]上传会议台账。无法识别的党组织或会议类型只需回答一次，下月自动沿用。", en: "In [/settings/?view=imports], upload the list. An unknown organisation or kind is asked about once, and remembered next month."}
     - {zh: "以前月份的会议，由党委党建办的另一名同事在[/inbox/]复核，点击“{True and on time}”即一并通过，逾期补录的视同按期。", en: "For earlier months, another person of the committee's office presses “{True and on time}” in [/inbox/]. That approves the records, and excuses their late entry."}
@@ -87,22 +92,23 @@
 - code: packs
   pages: [/settings/, /packs/]
   posts: [district_office, office]
+  rules: [rule-packs#what-takes-effect-when, rule-packs#adopt-a-supplied-text, editions]
   question: {zh: "如何查看和修改各项制度？", en: "Where can I see the requirements, and how do I change them?"}
   answer:
-    zh: "[/settings/?view=packs]列出各项现行制度的要求、条款、来源和示例，并注明是否已核对。已发布的版本不能修改，修订须发布新版本，以往台账仍按原版本执行。“{Editions of regulations}”列出所依据的法规及其是否已修订。"
-    en: "[/settings/?view=packs] shows the rule, clause, source and an example for each requirement, and whether it has been checked or is a proposal. A published version is never changed. To change something, publish a new version and set its start date. Earlier ledgers keep the earlier version. “{Editions of regulations}” shows which edition of a regulation each rule follows, and what is outdated."
+    zh: "[/settings/?view=packs]列出各项现行制度的要求、条款、来源和示例。“{Editions of regulations}”列出所依据的法规及其是否已修订。"
+    en: "[/settings/?view=packs] shows the rule, clause, source and an example for each requirement. “{Editions of regulations}” shows which edition of a regulation each rule follows, and what is outdated."
   steps:
     - {zh: "{district}级党建办点击“{Draft a new version}”，在表中修改频次、宽限期、积分，或增加、停用制度。", en: "In the {district} office, press “{Draft a new version}”, and change frequencies, grace and points in the table, or add and switch off requirements."}
     - {zh: "核对全年任务的增减，确定生效日期，点击“{Publish}”；生效前可撤回。", en: "Check what it costs in a year, choose the first day and press “{Publish}”. It can be withdrawn until it begins."}
-    - {zh: "在[/settings/?view=packs]采用自带的制度清单时，本地修改予以保留；双方都修改的，逐项选定后方可发布。", en: "Adopting a supplied pack in [/settings/?view=packs] keeps the district's changes. Where both changed a value, you choose before you publish."}
 
 - code: schemes
   pages: ["/settings/?view=schemes", /schemes/]
   posts: [district_office]
+  rules: [schemes#publishing-a-new-version, schemes#the-fairness-trial]
   question: {zh: "如何查看和修改考核办法？修改后有何影响？", en: "Where can I see the assessment scheme, how do I change it, and who is affected?"}
   answer:
-    zh: "[/settings/?view=schemes]列出各版本的考核内容、权重、依据和等次分数线。修订须起草新版本，草稿仅本人可见，不用于考核；修改时右侧即时显示各党组织的等次变化。已发布的版本不能修改，新版本仅适用于此后开始的考核期。"
-    en: "[/settings/?view=schemes] shows for each version what is assessed, how much each part counts, the clause behind it and the score for each grade. To change it, start a draft. Only you can see it, and it is not used for assessment. If you change a number, the effect on all grades appears on the right. Published versions never change. A new version applies only to periods that start later."
+    zh: "[/settings/?view=schemes]列出各版本的考核内容、权重、依据和等次分数线。修订须起草新版本，草稿仅本人可见；修改时右侧即时显示各党组织的等次变化。"
+    en: "[/settings/?view=schemes] shows for each version what is assessed, the weights, the clauses and the score for each grade. To change it, start a draft, which only you can see. The effect on all grades appears on the right."
   steps:
     - {zh: "打开现行版本，点击“{Start a new version}”；也可上传办法文件。", en: "Open the version in force and press “{Start a new version}”. You can also upload a scheme file."}
     - {zh: "在[/settings/?view=schemes]采用自带办法时，草稿保留本地修改；不需保留的，点击“{Go back to the supplied text}”。", en: "A draft from a supplied scheme in [/settings/?view=schemes] keeps the district's changes, unless you press “{Go back to the supplied text}”."}
@@ -113,14 +119,16 @@
 - code: issuing
   pages: [/duties/issuances/]
   posts: [district_office]
+  rules: [counting#beginning-during-a-year]
   question: {zh: "每月的任务是否需要人工下达？", en: "Do I have to issue the duties every month?"}
   answer:
-    zh: "不需要。任务于每日夜间自动下达，新成立的党组织当天补发。提前下达或补发，可在首页点击“{Issue duties}”，不会重复下达。年中启用的，首次下达后在该页选择已开始任务的处理方式：不计入、视为已完成或要求补录，事后可修改。"
-    en: "No. Duties are issued every night, and to a new organisation on the same day. “{Issue duties}” on the home page issues them early or adds missing ones, without duplicates. After the first issue, choose there whether periods that have begun are left out, taken as done on paper, or need records. You can change the choice."
+    zh: "不需要。任务于每日夜间自动下达，新成立的党组织当天补发。提前下达或补发，可在首页点击“{Issue duties}”，不会重复下达。"
+    en: "No. Duties are issued every night, and to a new organisation on the same day. “{Issue duties}” on the home page issues them early or adds missing ones, without duplicates."
 
 - code: review-meetings
   pages: [/review-meetings/, /panel/, /vote/]
   posts: [secretary, office, district_office]
+  rules: [year-end#the-secretarys-report]
   question: {zh: "如何召开述职评议会？测评是否匿名？", en: "How do I hold a review meeting, and are the votes really anonymous?"}
   answer:
     zh: "党建办在[/review-meetings/]召集会议。述职报告根据台账自动起草，由书记修改后提交，提交后不再变动，实行一述一评。测评凭评议码进行，无需登录；系统仅保存票数，不保存姓名、时间和顺序，测评结束前任何人无法查看。"
@@ -133,6 +141,7 @@
 - code: reports
   pages: [/reports/]
   posts: [office, district_office, leader]
+  rules: [reports#what-a-report-says-about-its-numbers, bulletins#the-judgement, bulletins#problems, bulletins#demands]
   question: {zh: "如何起草周报、月报？", en: "How do I write the weekly and monthly reports?"}
   answer:
     zh: "在[/reports/]选择文种，系统即根据记录生成初稿，点击数字可查看依据，支部无需报送材料。"
@@ -149,18 +158,19 @@
 - code: month-theme
   pages: [/reports/themes/]
   posts: [office, district_office]
+  rules: [reports#the-months-theme-and-key-items]
   question: {zh: "如何把当月主题和学习内容告诉各支部？", en: "How do I give the branches the month's theme and items to study?"}
   answer:
-    zh: "主题和学习内容只需填写一次，各支部准备活动时即可勾选，不形成任务，也不发送通知。街道可在区级主题之外补充。"
-    en: "Enter them once, and every branch can tick them when it prepares a gathering. This creates no task and no message. A street can add to the district's theme."
+    zh: "主题和学习内容只需填写一次，各支部准备活动时即可勾选。"
+    en: "Enter them once, and every branch can tick them when it prepares a gathering."
   steps:
     - {zh: "在[/reports/]点击“{Theme of the month}”，选择月份，填写后点击“{Save}”；可附一份学习材料。", en: "In [/reports/], press “{Theme of the month}”, choose the month, fill in the form and press “{Save}”. You can attach one file."}
     - {zh: "保存后可随时修改，或点击“{Withdraw the theme}”；支部已安排的活动不受影响。", en: "You can change it at any time, or press “{Withdraw the theme}”. What branches have already planned stays as it is."}
-    - {zh: "当月重点事项自动列出主题和此前未完成的事项，只需补充新增事项。", en: "The month's list of key items begins with the theme and with the unfinished items, so you add only the new ones."}
 
 - code: document-numbers
   pages: []
   posts: [office, district_office, leader]
+  rules: [reports#numbers]
   question: {zh: "如何填写发文字号、主送、抄送和签发人？", en: "How do I enter a document's number, addressees, copies and signer?"}
   answer:
     zh: "主送、抄送和签发人在草稿旁填写，下次起草同类文件时沿用。发文字号在签发时按本单位发文登记簿填写，同一文号不能重复使用。"
@@ -184,6 +194,7 @@
 - code: yearly-report
   pages: []
   posts: [office, district_office, leader]
+  rules: [bulletins#the-yearly-report, bulletins#the-circular-of-results]
   question: {zh: "如何起草年度工作总结和年度考核结果通报？", en: "How do I write the yearly report and announce the year's results?"}
   answer:
     zh: "12月1日起可生成年度工作总结，以报告形式报上级党组织，数据由系统计算，无数据的内容不印出。年度考核结果公布后，可生成结果通报。支部无需撰写总结。"
@@ -196,6 +207,7 @@
 - code: document-words
   pages: [/reports/templates/]
   posts: [office, district_office]
+  rules: [reports#fields-of-a-template, reports#papers]
   question: {zh: "能否修改文稿的固定文字？", en: "Can we change the standard text of our documents?"}
   answer:
     zh: "可以。在[/reports/]点击“{More}”中的“{Document templates}”并选择文种，下载 Word 模板，修改后上传，用真实记录试用无误后启用。版式按国家标准自动编排。"

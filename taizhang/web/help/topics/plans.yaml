@@ -2,6 +2,7 @@
 - code: plan
   pages: []
   posts: [secretary, recorder]
+  rules: [recording#preparing]
   question: {zh: "如何安排下一次活动并发出通知？", en: "How do I plan the next gathering and announce it?"}
   answer:
     zh: 确定时间、地点和主题后，党员可在本人页面查看并请假，登记时无需重复填写。是否安排由支部自定，不作统计。

@@ -2,6 +2,7 @@
 - code: overview
   pages: [/overview/]
   posts: [office, district_office, leader]
+  rules: [overview#the-overview]
   question: {zh: "如何查看年度主题、各项机制和工程的进展？", en: "Where do I see the progress of the theme, the mechanisms and the projects?"}
   answer:
     zh: "[/overview/]按本地工作体系显示全年进展，如“136”的一个主题、三项机制、六大工程，以及各项党内生活制度。点击数字可查看明细。应完成任务统计至当月底，含提前完成的任务。"

@@ -2,6 +2,7 @@
 - code: record
   pages: ["/ledger/?view=records", /records/new/, /records/]
   posts: [secretary, recorder]
+  rules: [recording#the-roll, counting#how-often-a-branch-meets]
   question: {zh: "如何登记组织生活？", en: "How do I record a gathering?"}
   answer:
     zh: 每次活动只登记一次。主题党日同时讲党课、召开党员大会的，一并勾选即可完成多项任务。
@@ -18,24 +19,25 @@
 - code: roll
   pages: []
   posts: [secretary, recorder]
+  rules: [recording#the-roll, waivers#confirming-exempt-members]
   question: {zh: "应到人数如何确定？请假和流动党员如何计算？", en: "Who is expected to attend? What about people on leave and floating members?"}
   answer:
-    zh: 应到人数按活动当天的名册确定，不受此后名册变动影响。年老体弱、流动、出国（境）党员可不参加，参加的计为到会，未参加的不影响到会率。
-    en: "The register on the day of the gathering decides who is expected. Later changes do not affect the record. Members who are old and frail, floating or abroad do not have to attend. If they come, they count as present. If they do not, the attendance rate does not fall."
-  steps:
-    - {zh: "列席人员和来宾单独填写，不计入应到人数，不参加表决。", en: "Enter guests separately. They are not counted as expected and do not vote."}
+    zh: "登记时名单已经列好，只需标记未到会的党员；列席人员和来宾单独填写。"
+    en: "The form has the roll ready, so you mark only those who did not come. Enter guests separately."
 
 - code: vote
   pages: []
   posts: [secretary, recorder]
+  rules: [elections#other-votes]
   question: {zh: "系统如何判定表决是否通过？", en: "How does the system decide whether a vote has passed?"}
   answer:
-    zh: 按制度规定的比例判定：有表决权的党员半数以上到会方可表决，赞成人数超过应到会有表决权党员的半数为通过。接收预备党员或讨论转正，到会人数须超过半数。页面显示所需人数。
-    en: "It uses the shares set in the rules and compares whole numbers. At least half of the members with voting rights must be present for a vote. To pass, more than half of all expected members with voting rights must vote in favour. To admit or confirm a member, more than half must be present. The calculation is shown on the page."
+    zh: "填写赞成、反对和弃权人数，页面即显示所需人数和表决结果。"
+    en: "Enter the votes, and the page shows how many are needed, and whether the vote has passed."
 
 - code: drafts
   pages: [/records/drafts/]
   posts: [secretary, recorder]
+  rules: [recording#drafts]
   question: {zh: "填写中途断网或关闭页面，内容是否会丢失？", en: "What if I lose the connection or close the page before I finish?"}
   answer:
     zh: 内容随填随存于本机，每半分钟及离开页面时保存到服务器。断网恢复后自动保存；更换电脑后可继续填写。
@@ -46,47 +48,47 @@
 - code: late-record
   pages: []
   posts: [secretary, recorder]
+  rules: [counting#on-time-made-up-for-or-entered-late]
   question: {zh: "已召开的会议未及时登记，如何补录？", en: "How do I enter a gathering that I forgot to record?"}
   answer:
     zh: "点击“{Record a gathering}”，将日期改为实际召开日期，上个月的会议也可补录。任务按召开日期计算。"
     en: "Press “{Record a gathering}” as usual, and set the day on which it was held, even if that was last month. Duties count by that day."
   steps:
     - {zh: "从往期任务进入时，当时已召开的，选择日期后点击“{Record that gathering}”；现在补开的，点击“{Record one that is held now}”。", en: "A duty of a past period asks first. If it was held then, choose the day and press “{Record that gathering}”. Otherwise press “{Record one that is held now}”."}
-    - {zh: "在任务的登记期限内（一般为到期后35天）登记的，不扣分。", en: "A record loses no points until the duty's recording deadline, usually 35 days after its due day."}
-    - {zh: "超过登记期限的，任务仍算完成，但记为“逾期补录”，考核得分可能减少。", en: "After that deadline the duty is still met, but it is not on time, and may earn less in an assessment."}
 
 - code: returned
   pages: []
   posts: [secretary, recorder]
+  rules: [recording#changing-a-record, reviewing#returned-work]
   question: {zh: "记录被退回或送审后发现有误，如何处理？", en: "What if a record is sent back, or I find a mistake after I submit it?"}
   answer:
     zh: "被退回的记录及原因显示在首页，点击“{Revise}”后重新送审，审核人可看到修改之处。尚未审核的，可在记录中点“{line of a record|Change}”修改一项，也可“{Withdraw}”。"
     en: "A returned record is in the to-do list on the home page, with the reason. Press “{Revise}”, correct it and submit it again. The reviewer sees what you changed. While a record waits, you can press “{line of a record|Change}” beside one of its lines, or “{Withdraw}” it."
-  steps:
-    - {zh: "是否逾期补录按首次提交的日期计算，退回修改不受影响。", en: "The day of the first submission counts, so a return does not make a record late."}
 
 - code: record-correction
   pages: []
   posts: [secretary, recorder]
+  rules: [reviewing#correcting-an-approved-record]
   question: {zh: "记录审核通过后发现有误，如何修改？", en: "How do I correct a record that has been approved?"}
   answer:
-    zh: "打开记录，点击有误一项后的“{line of a record|Change}”，修改并写明理由后提交。审核通过后，任务、积分和学时随之更新；此前仍以原记录为准。"
-    en: "Open it, press “{line of a record|Change}” beside what is wrong, correct that, and give the reason. Duties, points and hours follow once the reviewer accepts it. Until then, the approved version counts."
+    zh: "打开记录，点击有误一项后的“{line of a record|Change}”，修改并写明理由后提交。"
+    en: "Open it, press “{line of a record|Change}” beside what is wrong, correct that, and give the reason."
   steps:
     - {zh: "申请被退回的，可“{Change the request}”后再次提交，也可“{Withdraw the request}”。", en: "If the request is sent back, press “{Change the request}” or “{Withdraw the request}”."}
-    - {zh: "因更改日期或增加活动类型而完成的任务，按申请之日计算登记时间。", en: "A duty that is gained by another day or kind counts as recorded on the day of the request."}
 
 - code: evidence
   pages: []
   posts: [secretary, recorder, office]
+  rules: [burden#the-rules]
   question: {zh: "是否需要上传照片和材料？", en: "Do I have to upload photos or documents?"}
   answer:
-    zh: 默认不需要，以会议记录和到会名单为依据；{district}级依据文件要求附照片的除外。照片不加分。照片去除定位和设备信息后保存，较大的自动压缩，也可选择不压缩。文档及其中的图片按原样保存。
-    en: "Not unless the {district} has recorded a document that requires a photo. Photos earn no points. They are stored without their location and device information, and large ones are made smaller unless you choose otherwise. Documents are stored unchanged, with any pictures in them."
+    zh: "默认不需要。较大的照片自动压缩，也可选择不压缩。"
+    en: "Not by default. Large photos are made smaller, unless you choose otherwise."
 
 - code: paper
   pages: [/paper/]
   posts: [secretary, recorder, office]
+  rules: [counting#on-time-made-up-for-or-entered-late]
   question: {zh: "支部没有电脑，如何登记和送审？", en: "Our branch has no computer. How do we record and submit gatherings?"}
   answer:
     zh: "在[/ledger/]的“{More}”或登记页点击“{Paper sheets}”，可按月、季或全年打印，表上印有制度依据、应到名单和法定到会人数。会上只需填写缺席人员、议题和决议，会后录入一次。街道也可代录，支部会收到通知；录入人不得审核。"

@@ -2,6 +2,7 @@
 - code: registers
   pages: [/registers/, /register-choices/]
   posts: [secretary, recorder, office, district_office, leader]
+  rules: [register-entries#adding-a-matter, register-entries#correcting, supplied-registers]
   question: {zh: "如何使用专项台账？", en: "How do I use registers?"}
   answer:
     zh: 单位日常使用的每份 Excel 清单均可建为一本台账，包含栏目、环节和明细，设有期限的环节自动列为任务。
@@ -16,6 +17,7 @@
 - code: register-settings
   pages: []
   posts: [district_office]
+  rules: [registers#changing-its-settings, registers#adopting-a-new-version]
   question: {zh: "如何设置台账的办理流程、采用新版？", en: "How do I set up a register's steps, or adopt its new version?"}
   answer:
     zh: 环节、分工和期限均在台账设置中调整。涉及现有事项的，保存前先列出影响，保存后可撤销。
@@ -29,6 +31,7 @@
 - code: word-forms
   pages: []
   posts: [secretary, recorder, office, district_office]
+  rules: [filling#word-forms-of-a-register, transfers#the-printed-letter]
   question: {zh: "如何用台账开具介绍信、填写本单位的 Word 表单？", en: "How do I fill a letter of transfer or our own Word form from a register?"}
   answer:
     zh: 系统将台账内容填入 Word 模板，版式不变。“组织关系转接”台账自带党员组织关系介绍信。缺少的内容以横线留空，下载前逐项列出。
@@ -42,6 +45,7 @@
 - code: admission
   pages: []
   posts: [secretary, office, district_office]
+  rules: [admission#who-does-what, admission#days]
   question: {zh: "如何登记入党申请人并办理各环节？", en: "How do I take an applicant through admission?"}
   answer:
     zh: 申请人信息只登记一次，审批通过后自动进入党员名册。轮到谁办理，就出现在谁的待办中。
@@ -54,10 +58,11 @@
 - code: transfers
   pages: []
   posts: [secretary, office, district_office]
+  rules: [transfers#to-a-branch-of-the-district, transfers#out-of-the-district, transfers#when-something-goes-wrong]
   question: {zh: "如何办理组织关系转入、转出？", en: "How do I issue or accept a letter of transfer?"}
   answer:
-    zh: 本地转接由原支部开具介绍信，接收支部确认接收即为回执。对方接收以前，党员仍在原支部名册中。
-    en: Inside the district, the old branch issues the letter, and the acceptance by the new one is the receipt. Until then the member stays in the old branch.
+    zh: "原支部开具介绍信，接收支部予以接收；跨党委的，还须经接收方党委审核。"
+    en: "The old branch issues the letter, and the new one accepts it. Between committees, the receiving committee must then confirm it."
   steps:
     - {zh: "开具介绍信时选择“{To a branch of this district}”或“{To an organisation outside}”。", en: "When you issue a letter, choose “{To a branch of this district}” or “{To an organisation outside}”."}
     - {zh: "接收支部从待办打开介绍信，点击“{Receive the member}”，或点击“{Do not receive}”并写明理由。", en: "The receiving branch opens the letter from its to-do list, and presses “{Receive the member}”, or “{Do not receive}” with a reason."}
@@ -68,6 +73,7 @@
 - code: branch-changes
   pages: []
   posts: [secretary, office, district_office]
+  rules: [branch-changes, branch-changes#undoing-the-change]
   question: {zh: "如何请示成立、分设、合并、撤销党支部或调整书记？", en: "How do I request a new branch, a split, a merger, a closure or another secretary?"}
   answer:
     zh: 内容只填一次，请示、批复、变更和备案报告共用。办理变更以前，党组织和党员名册均不变。

@@ -2,10 +2,11 @@
 - code: exams
   pages: [/learning/exams/, /exams/, /exams/new/, /exams/file/]
   posts: [secretary, office, district_office]
+  rules: [exams#marks, exams#hidden-answers]
   question: {zh: "如何组织微考场或党性体检？", en: "How do I hold a short exam or a Party spirit check-up?"}
   answer:
-    zh: 党建办上传 Word 试题即可组织考试，满分100分；支部使用上级已开放练习的试卷。无文件依据的考试一律自愿参加。支部仅可查看参考名单；满十人后，组织者可查看平均分和各题情况，无法查看个人成绩。答案修改后自动重新判分。
-    en: "An office sets an exam of 100 marks from a Word file; a branch uses a paper released for practice. Without a document that requires it, an exam is voluntary. A branch sees only who has sat it. Those who set it see the mean and how each question did from ten people on, and nobody's marks. If a key was wrong, correct it, and everybody is marked again."
+    zh: "党建办上传 Word 试题即可组织考试；支部使用上级已开放练习的试卷。无文件依据的考试一律自愿参加。"
+    en: "An office sets an exam from a Word file; a branch uses a paper released for practice. Without a document that requires it, an exam is voluntary."
   steps:
     - {zh: "在[/learning/]点击“{Set an exam from Word}”（支部点击“{Set an exam}”）。", en: "In [/learning/], press “{Set an exam from Word}”, or in a branch “{Set an exam}”."}
     - {zh: "支部打开这次考试，点击“{Print the slips}”，发给没有账号的党员。", en: "The branch opens the exam and presses “{Print the slips}” for members without an account."}

@@ -2,10 +2,11 @@
 - code: observation-tours
   pages: [/tours/]
   posts: [office, district_office]
+  rules: [tours, tours#limits]
   question: {zh: "如何安排和登记季度观摩？", en: "How do I plan and record an observation tour?"}
   answer:
-    zh: 每次观摩由一个乡镇（街道）承办，按路线逐村（社区）进行。观摩情况由组织单位登记，观摩点无须填报。登记后即计为已观摩，并写入季度观摩情况和季度集中点评。观摩不打分，不计入督查次数。
-    en: "A tour follows a route through the villages or communities of one township or street. The organiser takes the notes, and the stops enter nothing. A recorded stop counts as toured, and both quarterly reports are drafted from the notes. A tour gives no score and does not count as an inspection."
+    zh: "先安排路线，再逐站登记，最后起草季度观摩情况和季度集中点评。"
+    en: "Plan the route, record each stop, and then draft the two quarterly reports."
   steps:
     - {zh: "在[/tours/]点击“{Plan a tour}”，填写日期和参加人员，按顺序为观摩点编号。", en: "In [/tours/], press “{Plan a tour}”, enter the date and the participants, and number the stops."}
     - {zh: "观摩当天点击“{Record the tour}”，保存后自动进入下一站。发现问题的，展开“{Add a problem to be rectified}”一并填写。", en: "On the day, press “{Record the tour}”; saving leads to the next stop. Describe a problem under “{Add a problem to be rectified}”."}
@@ -13,6 +14,7 @@
 - code: secretary-talks
   pages: []
   posts: [office, district_office]
+  rules: [supplied-registers#work-that-passes-between-offices]
   question: {zh: "书记面对面谈党建和书记问效如何登记？", en: "How do I record talks with secretaries and follow them up?"}
   answer:
     zh: 面谈后，由上级将书记的每项承诺登记在其所在党组织名下。承诺临近时限时列入该党组织的待办事项；逾期未兑现的，在台账中亮灯提示。
@@ -24,10 +26,11 @@
 - code: two-responsibilities
   pages: []
   posts: [office, district_office]
+  rules: [supplied-registers#limits]
   question: {zh: "“七责七化”和配套的八个办法如何纳入系统？", en: "Where does a local scheme for the two responsibilities belong?"}
   answer:
-    zh: “七责七化”是二七区落实“两个责任”的工作机制。报道仅提及该机制和配套八个办法的名称，未列具体内容，系统因此不作预设，请依据本地文件登记。
-    en: "The source article names Erqi's scheme and mentions eight supporting measures, but does not give their content. Nothing is preset, so enter them from your own documents."
+    zh: "请依据本地文件登记。"
+    en: "Enter it from your own documents."
   steps:
     - {zh: "在[/registers/]打开“两个责任清单”，逐项登记责任事项和责任人。", en: "In [/registers/], open “Responsibility lists”, and enter each responsibility with its holder."}
     - {zh: "配套办法在[/reports/]作为制度文件起草、印发。", en: "Draft and issue each supporting measure as a policy document in [/reports/]."}
