@@ -13,13 +13,14 @@ from taizhang.core.language import in_words
 from taizhang.core.models import AuditEntry
 from taizhang.core.personal_numbers.masking import treat_as_register
 from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.calculation.withholding import find_withheld_fields
 from taizhang.domain.registers.catalogue.sealing import is_sealed, name_openly
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.steps.unapproved import DecisionReader
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.written_texts import find_contact, find_misfit
 from taizhang.web.access.verbs import get_verb_label
 from taizhang.web.history.entries import Change, ChangeFormatter, RawChange
-from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.showing import show_masked, show_value
 from taizhang.web.ui.formats import NOTHING
 from taizhang.web.ui.pages import PageRequest
@@ -60,10 +61,11 @@ class EntryFormatter(ChangeFormatter):
     @staticmethod
     def _find_concealed_fields(request: PageRequest, entry: Entry) -> set[str]:
         """Return the codes of the fields whose values the register entry's page conceals from the user."""
-        concealed: set[str] = set()
-        for state in conceal_decisions(request, load_states([entry], request.today)):
-            concealed.update(code for code in entry.values if code not in state.entry.values)
-        return concealed
+        withheld = find_withheld_fields([entry], request.today).get(entry.pk)
+        if not withheld:
+            return set()
+        [state] = load_states([entry], request.today)
+        return DecisionReader([state], request.by, request.account).list_hidden(state, withheld)
 
     def describe(self, entry: AuditEntry) -> str:
         """Describe an audited action, naming the affected steps and logs or else this register entry.

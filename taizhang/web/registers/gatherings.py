@@ -21,6 +21,7 @@ from taizhang.domain.records.models.activity import ActivityQuerySet
 from taizhang.domain.records.models.false_record import is_false
 from taizhang.domain.records.queries import list_gathered_codes
 from taizhang.domain.records.reviews.twins import is_waiting_copy
+from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.models import Entry
 from taizhang.web.additions import ToDo
 from taizhang.web.records.occasions import Occasion
@@ -39,11 +40,12 @@ class Event(NamedTuple):
     last: date
 
 
-def read_event(entry: Entry) -> Event | None:
+def read_event(entry: Entry, on: date) -> Event | None:
     """Return the keywords and dates that match gatherings to `entry`, or None if its register lists no gatherings."""
     fields = entry.register.definition.gatherings
     if fields is None:
         return None
+    [entry] = recall_entries([entry], on)
     texts = (entry.values.get(code) for code in fields.named)
     words = list(dict.fromkeys(text for text in texts if text and isinstance(text, str)))
     first = _read_day(entry, fields.first) or date(entry.year, 1, 1)
@@ -53,7 +55,7 @@ def read_event(entry: Entry) -> Event | None:
 
 def filter_entry_gatherings(records: ActivityQuerySet, entry: Entry, on: date) -> ActivityQuerySet:
     """Filter `records`, which must be annotated with their placement, to the gatherings that belong to `entry`."""
-    event = read_event(entry)
+    event = read_event(entry, on)
     if event is None:
         return records.none()
     packs = list_published_rules(find_validities(), on)
@@ -79,7 +81,7 @@ def get_occasion(request: PageRequest, key: UUID) -> Occasion:
 
 def list_gathering_lines(request: PageRequest, entry: Entry) -> Iterator[ToDo]:
     """Yield a line with the number of a register entry's gatherings, then a line for each recent gathering."""
-    event = read_event(entry)
+    event = read_event(entry, request.on)
     if event is None or not policy.may(request.account, Permission.RECORDS_VIEW, on=request.today):
         return
     records = filter_entry_gatherings(

@@ -16,7 +16,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.decisions import Act, Decision, TemplateFragment
 from taizhang.web.register_lookups import get_entry
 from taizhang.web.registers.entries.answers import offer_acknowledgement, offer_review, offer_row_review, offer_step
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.entries.meetings import list_meeting_lines
 from taizhang.web.registers.entries.resubmissions import describe_resubmitted_row, describe_resubmitted_step
 from taizhang.web.registers.entries.step_card import StepCard
@@ -64,7 +64,7 @@ def decide_turn(
         entry = get_entry(request, entry_id)
     except Refused:
         return None  # The entry's own page explains the refusal.
-    [state] = conceal_decisions(request, load_states([entry], request.today))
+    [state] = reveal_decisions(request, load_states([entry], request.today))
     card = build_card(request, state)
     show = partial(show_masked if state.definition.sensitive else show_value, names=find_entry_names(state))
     if kind is TurnKind.CONFIRM_ROW:

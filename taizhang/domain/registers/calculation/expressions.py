@@ -14,7 +14,7 @@ An imported cell may be a misfit (text that is not a value) or a dash (`values/w
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 from django.db.models import Case, Count, Exists, F, JSONField, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
@@ -71,10 +71,13 @@ class EntryExpressions:
     on: date
     guarded: bool = False
 
+    def values_for(self, code: str) -> Built:
+        """Return the SQL for an entry's JSON values on the day `on`, from which only the field `code` may be read."""
+        return self._select_values(code)
+
     @cached_property
-    def values(self) -> Built:
-        """The SQL expression for an entry's JSON values as they were at the end of the day `on`."""
-        return select_values(self.on)
+    def _select_values(self) -> Callable[[str], Built]:
+        return cache(partial(select_values, self.definition.code, self.on))
 
     def number(self, formula: Formula) -> Built:
         """Return the SQL expression for the result of `formula`, or raise `NotExpressibleInSql` if there is none."""
@@ -92,9 +95,9 @@ class EntryExpressions:
         if term.operator == LITERAL:
             return build_literal(term.value, term.kind)
         if term.operator == NAME and term.kind is SEVERAL:
-            return KeyTransform(term.value, self.values)
+            return KeyTransform(term.value, self.values_for(term.value))
         if term.operator == NAME:
-            return _skip_dash(self.definition.fields[term.value], self.values, self.value(term.value))
+            return _skip_dash(self.definition.fields[term.value], self.values_for(term.value), self.value(term.value))
         if term.operator == CALL:
             table = self.definition.rates.get(term.value)
             return _find_rate(self, table, term) if table else _function_builders()[term.value](self, term)
@@ -102,7 +105,7 @@ class EntryExpressions:
             return build_operation(term, [self.build(operand) for operand in term.operands])
         total = self._build_summand(term)
         if fields := self._list_summed_fields(term):
-            numbers = (_skip_dash(field, self.values, self.value(field.code)) for field in fields)
+            numbers = (_skip_dash(field, self.values_for(field.code), self.value(field.code)) for field in fields)
             is_empty = Q(*(IsNull(number, True) for number in numbers))
             return Case(When(is_empty, then=None), default=total, output_field=COLUMNS[NUMBER])
         return total
@@ -156,7 +159,7 @@ class EntryExpressions:
         for name in names:
             log, _dot, column = name.partition(".")
             rows = Exists(self.find_rows(log).filter(is_misfit(column))) if column else None
-            conditions.append(is_misfit(name, self.values) if rows is None else Q(rows))
+            conditions.append(is_misfit(name, self.values_for(name)) if rows is None else Q(rows))
         return any_of(conditions)
 
     def value(self, name: str) -> Built:
@@ -166,7 +169,7 @@ class EntryExpressions:
             raise NotExpressibleInSql
         if field.formula is not None:
             return _round_money(field, self._unless_outdated(field.formula, self.number(field.formula)))
-        return self.read(field, self.values)
+        return self.read(field, self.values_for(name))
 
     def _unless_outdated(self, formula: Formula, value: Built) -> Built:
         """Wrap `value` so that it is NULL if `formula` compares this year's totals with an outdated target.
@@ -174,7 +177,7 @@ class EntryExpressions:
         A target is outdated if its field was last entered in an earlier year.
         """
         plans = self.definition.list_compared_plans(formula)
-        given = ((code, Q(IsNull(KeyTextTransform(code, self.values), False))) for code in plans)
+        given = ((code, Q(IsNull(KeyTextTransform(code, self.values_for(code)), False))) for code in plans)
         is_outdated = any_of(is_given & match_outdated_plan(code, self.on) for code, is_given in given)
         return (
             Case(When(is_outdated, then=None), default=value, output_field=COLUMNS[formula.term.kind])
@@ -253,13 +256,14 @@ def _find_rate(entry: EntryExpressions, table: Rates, term: Term) -> Built:
 def _is_empty(entry: EntryExpressions, term: Term) -> Built:
     if not entry.definition.fields[term.target].typed:
         return as_flag(Q(IsNull(entry.value(term.target), True)))
-    stored = Coalesce(KeyTextTransform(term.target, entry.values), Value(""), output_field=COLUMNS[TEXT])
+    text = KeyTextTransform(term.target, entry.values_for(term.target))
+    stored = Coalesce(text, Value(""), output_field=COLUMNS[TEXT])
     return as_flag(Q(In(stored, ["", "[]"])) & ~entry.has_misfit(term.target))
 
 
 def _count(entry: EntryExpressions, term: Term) -> Built:
     if term.target not in entry.definition.logs:
-        chosen = KeyTransform(term.target, entry.values)
+        chosen = KeyTransform(term.target, entry.values_for(term.target))
         return entry.unless_misfit([term.target], build_sql(LENGTH, NUMBER, chosen, chosen))
     counted = entry.find_rows(term.target).order_by().values("entry").annotate(count=Count("pk")).values("count")
     return Coalesce(Cast(Subquery(counted), COLUMNS[NUMBER]), ZERO)

@@ -1,4 +1,7 @@
-"""Reconstruct the values that entries had at the end of a past day, from the first correction after it."""
+"""Read the values of entries that counted at the end of a day, in SQL (`select_values`) or Python (`recall_entries`).
+
+Those of a past day come from the first correction after it. Unapproved decisions are left out (`withholding.py`).
+"""
 
 from collections.abc import Sequence
 from copy import copy
@@ -14,6 +17,8 @@ from django.utils import timezone
 from taizhang.core.cache import cached
 from taizhang.core.days import end_of_day
 from taizhang.domain.registers.calculation.endings import ENDED
+from taizhang.domain.registers.calculation.operators import SqlTemplate
+from taizhang.domain.registers.calculation.withholding import select_withheld, withhold_decisions
 from taizhang.domain.registers.definitions.fields import REFERENCES
 from taizhang.domain.registers.definitions.people import can_end
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -47,8 +52,17 @@ def _find_later(on: date) -> QuerySet[Correction]:
     return later.filter(~Exists(left_behind))
 
 
-def select_values(on: date) -> Any:
-    """Return the SQL expression for an entry's JSON values as they were at the end of the day `on`."""
+def select_values(register_code: str, on: date, field: str = "") -> Any:
+    """Return the SQL expression for an entry's JSON values that counted at the end of the day `on`.
+
+    With `field`, nothing else may be read from the result, which spares the test for other fields' decisions.
+    """
+    stored = _select_stored(on)
+    withheld = select_withheld(register_code, on, field)
+    return stored if withheld is None else SqlTemplate("({} - {})", stored, withheld, output_field=JSONField())
+
+
+def _select_stored(on: date) -> Any:
     if not has_later_corrections(on):
         return F("values")
     first = _find_later(on).filter(entry=OuterRef("pk")).order_by("at", "id")
@@ -58,12 +72,14 @@ def select_values(on: date) -> Any:
 def annotate_past(entries: EntryQuerySet, definition: RegisterDefinition, on: date, today: date) -> EntryQuerySet:
     """Annotate `entries` with their values, name and step as they were at the end of the day `on`.
 
-    Filter and sort by `values_then`, `name_then` and `step_then`. For today these equal the ordinary columns.
+    Filter and sort by `values_then`, `name_then` and `step_then`. Never use the column `values`, which holds unapproved
+    decisions.
     """
-    values = select_values(on)
+    values = select_values(definition.code, on)
     past: dict[str, Any] = {f"{column}_then": F(column) for column in ("name", "step")}
     if has_later_corrections(on) and is_named_by_text(definition):
-        past["name_then"] = Coalesce(KeyTextTransform(definition.key, values), F("name"), output_field=TextField())
+        name = KeyTextTransform(definition.key, _select_stored(on))
+        past["name_then"] = Coalesce(name, F("name"), output_field=TextField())
     if on < today and definition.steps:
         last = _find_last_steps(definition, on)
         past["step_then"] = Coalesce(Subquery(last.values("step")[:1]), Value(""))
@@ -81,7 +97,11 @@ def _find_last_steps(definition: RegisterDefinition, on: date) -> QuerySet[StepT
 
 
 def recall_entries(entries: Sequence[Entry], on: date) -> list[Entry]:
-    """Return `entries` as they were at the end of the day `on`. Those corrected since are replaced by copies."""
+    """Return `entries` with the values that counted at the end of the day `on`, as copies where these differ."""
+    return withhold_decisions(_undo_later_corrections(entries, on), on)
+
+
+def _undo_later_corrections(entries: Sequence[Entry], on: date) -> list[Entry]:
     if not entries or not has_later_corrections(on):
         return list(entries)
     first = _find_later(on).filter(entry__in=[entry.pk for entry in entries]).order_by("entry_id", "at", "id")
@@ -93,6 +113,7 @@ def _recall(entry: Entry, values: dict[str, Any]) -> Entry:
     recalled = copy(entry)
     definition = entry.register.readable
     recalled.values = values
+    recalled.withheld = {}
     if definition is not None and _is_renamed(definition, values, entry.values):
         recalled.name = name_entry(definition, values)
     return recalled

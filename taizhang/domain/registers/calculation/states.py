@@ -39,7 +39,9 @@ from taizhang.domain.registers.calculation.step_order import (
     find_steps_ahead,
 )
 from taizhang.domain.registers.calculation.sums import load_sums
+from taizhang.domain.registers.calculation.withholding import withhold_decisions
 from taizhang.domain.registers.calculation.yearly_plans import load_outdated_plans
+from taizhang.domain.registers.catalogue.versions import find_readable_definition
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
@@ -52,7 +54,7 @@ from taizhang.domain.registers.definitions.register import (
     list_round_fields,
 )
 from taizhang.domain.registers.definitions.steps import WEEK, StepDefinition
-from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register, StepTaken
+from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, StepTaken
 from taizhang.domain.registers.values.queries import load_organization_facts
 from taizhang.domain.registers.values.written_texts import find_misfit, has_no_figure
 from taizhang.kernel.errors import N_, Refused
@@ -178,6 +180,8 @@ class EntryState:
     # The kind of the parent of the entry's organisation. It is loaded only if a step depends on it.
     parent_kind: str = ""
     long_waiting_rows: Sequence[LogRow] = ()  # The log rows that have awaited review for too long.
+    # If `entry` shows unapproved decisions to a user, this is the entry without them.
+    counted_entry: Entry | None = None
     _days_late: list[int] | None = field(default=None, init=False, repr=False, compare=False)
     _numbers: dict[tuple[str, date], list[Decimal]] = field(default_factory=dict, init=False, repr=False, compare=False)
 
@@ -185,6 +189,11 @@ class EntryState:
         """Return a copy of the state that includes the newly stored or confirmed step `taken`, without a query."""
         others = [row for row in self.steps if row.pk != taken.pk]
         return replace(self, steps=sorted([*others, taken], key=attrgetter("place")))
+
+    @property
+    def counted(self) -> EntryState:
+        """The state without any unapproved decisions that it shows to a user. Lights and deadlines follow this one."""
+        return replace(self, entry=self.counted_entry, counted_entry=None) if self.counted_entry else self
 
     @cached_property
     def taken(self) -> Mapping[str, StepTaken]:
@@ -237,7 +246,7 @@ class EntryState:
 
     def due_on(self, step: StepDefinition) -> date | None:
         """Return the due day of `step`, or None if it has no deadline or its time has not started yet."""
-        return find_due_day(self, step)
+        return find_due_day(self.counted, step)
 
     @property
     def deadlines(self) -> list[date]:
@@ -257,7 +266,7 @@ class EntryState:
         # An entry that ended without a closing step gives no warning.
         if not lights or self.ending:
             return "green" if lights else ""
-        warnings = (colour for colour, rule in lights.items() if rule.holds(self))
+        warnings = (colour for colour, rule in lights.items() if rule.holds(self.counted))
         if colour := next(warnings, ""):
             return colour
         return "yellow" if self.has_lost_meeting or self.long_reviews or has_overdue(self) else "green"
@@ -492,8 +501,8 @@ def _functions_of_entries() -> Mapping[str, Callable[[EntryState, str], Value | 
 def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
     """Load an `EntryState` for each of `entries` as of the day `on`, with two queries for all steps and log rows.
 
-    Facts about their organisations are loaded too. If an entry was corrected after that day, its state holds a copy
-    with the values of that day.
+    Facts about their organisations are loaded too. If an entry was corrected after that day, or has an unapproved
+    decision, its state holds a copy with the values that counted on that day. Such a copy must never be saved.
     """
     keys = bind_keys([entry.pk for entry in entries])
     current = [find_readable_definition(register) for register in {entry.register for entry in entries}]
@@ -585,14 +594,6 @@ def _select_log_rows(keys: Keys, on: date) -> QuerySet[LogRow]:
     return rows.filter(entry__in=keys)
 
 
-def find_readable_definition(register: Register) -> RegisterDefinition:
-    """Return the definition of a register version or, if it cannot be parsed, of the latest version that can."""
-    if (definition := register.readable) is not None:
-        return definition
-    versions = Register.objects.filter(code=register.code).order_by("-version")
-    return next(filter(None, (version.readable for version in versions)), None) or register.definition
-
-
 def _load_known(entries: Sequence[Entry], on: date) -> Mapping[UUID, Mapping[str, Any]]:
     definitions = {entry.register_id: find_readable_definition(entry.register) for entry in entries}.values()
     codes = {field.known for definition in definitions for field in definition.fields.values() if field.known}
@@ -621,6 +622,8 @@ def counts_working_days(definition: RegisterDefinition) -> bool:
     return any(interval and interval.working_days for interval in times)
 
 
-def defer_states(entries: Sequence[Entry], on: date) -> Iterator[EntryState]:
-    """Yield the states of `entries` lazily, so that no query runs unless the result is iterated."""
-    yield from load_states(entries, on)
+def withhold_from_states(states: Sequence[EntryState], on: date) -> list[EntryState]:
+    """Return `states` without the unapproved decisions in the stored entries that an action has put into them."""
+    entries = withhold_decisions([state.entry for state in states], on)
+    pairs = zip(states, entries, strict=True)
+    return [state if entry is state.entry else replace(state, entry=entry) for state, entry in pairs]

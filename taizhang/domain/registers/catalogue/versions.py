@@ -6,6 +6,7 @@ from uuid import UUID
 
 from taizhang.core.cache import cached
 from taizhang.core.days import end_of_day
+from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register
 
 
@@ -19,6 +20,14 @@ def find_live_versions(on: date) -> Mapping[UUID, Register]:
 def list_all_versions() -> list[Register]:
     """List the versions of all registers, the latest of each first."""
     return list(Register.objects.order_by("code", "-version"))
+
+
+def find_readable_definition(register: Register) -> RegisterDefinition:
+    """Return the definition of a register version or, if it cannot be parsed, of the latest version that can."""
+    if (definition := register.readable) is not None:
+        return definition
+    versions = Register.objects.filter(code=register.code).order_by("-version")
+    return next(filter(None, (version.readable for version in versions)), None) or register.definition
 
 
 def list_active_codes(on: date) -> set[str]:

@@ -9,6 +9,7 @@ from uuid import UUID
 
 from taizhang.core.models import AuditEntry
 from taizhang.core.statements import bind_keys
+from taizhang.domain.registers.calculation.withholding import list_withheld
 from taizhang.domain.registers.models import Correction, Entry, LogRow
 from taizhang.domain.registers.values.written_texts import is_same
 
@@ -56,7 +57,8 @@ Change = FieldChange | LogChange
 def load_field_changes(entries: Sequence[Entry]) -> Mapping[UUID, list[FieldChange]]:
     """Load the changes to the entries' fields, keyed by entry ID.
 
-    A correction that no longer changes anything, as can happen after two people are merged, is left out.
+    A correction that no longer changes anything, as can happen after two people are merged, is left out. So are the
+    changes to a decision that the entry withholds.
     """
     corrections = defaultdict(list)
     for correction in Correction.objects.filter(entry__in=bind_keys([entry.pk for entry in entries])):
@@ -66,10 +68,11 @@ def load_field_changes(entries: Sequence[Entry]) -> Mapping[UUID, list[FieldChan
 
 def _split_corrections(entry: Entry, corrections: Sequence[Correction]) -> Iterator[FieldChange]:
     values = [*(correction.before for correction in corrections), entry.values]
+    withheld = list_withheld(entry)
     for correction, after in zip(corrections, values[1:], strict=True):
         moment = Moment(correction.at, correction.pk)
         for code in correction.fields:
-            if not is_same(correction.before, after, code):
+            if code not in withheld and not is_same(correction.before, after, code):
                 yield FieldChange(code, moment, correction.by_name, correction.reason, correction.before, after)
 
 

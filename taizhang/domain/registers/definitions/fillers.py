@@ -22,6 +22,11 @@ class Filler:
     posts: tuple[Role, ...] = ()
 
 
+def is_only_above(filler: Filler | None) -> bool:
+    """Check whether `filler` admits only higher offices, and not the entry's owner."""
+    return bool(filler and filler.levels and OWN not in filler.levels)
+
+
 def read_filler(place: Cursor) -> Filler | None:
     """Read a `Filler` from a definition file, or return None if the key is absent.
 

@@ -21,6 +21,7 @@ from taizhang.core.editions import Edition
 from taizhang.core.rule_files.wording import Wording
 from taizhang.domain.registers.definitions.articles import Article
 from taizhang.domain.registers.definitions.days import DayOrder
+from taizhang.domain.registers.definitions.decided_fields import Approval, group_decided_fields
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
@@ -273,6 +274,20 @@ class RegisterDefinition:
         return any(step.review for step in self.steps.values()) or any(
             field.filled_by for field in self.fields.values()
         )
+
+    @cached_property
+    def decided_fields(self) -> Mapping[Approval, tuple[str, ...]]:
+        """The codes of the fields that a higher office decides, grouped by the approval that makes them count.
+
+        The fields that identify an entry are no decisions.
+        """
+        fields = {code: field for code, field in self.typed_fields.items() if code not in (*self.named_by, self.period)}
+        return group_decided_fields(fields, self.steps, {} if self.any_order else self.prerequisites)
+
+    @cached_property
+    def decided_codes(self) -> frozenset[str]:
+        """The codes of all `decided_fields`."""
+        return frozenset(code for codes in self.decided_fields.values() for code in codes)
 
     @cached_property
     def voting_steps(self) -> frozenset[str]:

@@ -11,6 +11,7 @@ from typing import Any
 from uuid import UUID
 
 from taizhang.core.safeguards.doubts import Doubt
+from taizhang.domain.registers.calculation.past_values import select_values
 from taizhang.domain.registers.calculation.states import UNREADABLE
 from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -73,7 +74,7 @@ def find_entry_doubts(entry: Entry, before: Values, today: date) -> Iterator[Dou
     """
     yield from _find_far_days(entry, entry.register.definition.typed_fields, entry.values, before, today)
     others = Entry.objects.of(entry.register_code).active().exclude(pk=entry.pk)
-    sample = others.values_list("values", flat=True)[:SAMPLE]
+    sample = others.values_list(select_values(entry.register_code, today), flat=True)[:SAMPLE]
     for field in _list_changed(entry.register.definition.typed_fields, entry.values, before):
         if _is_far(field, entry.values, _list_usual(field, sample, before)):
             yield _build_doubt(entry, field, entry.values)

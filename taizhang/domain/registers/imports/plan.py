@@ -60,6 +60,7 @@ from taizhang.domain.registers.imports.rules import RowPlan, find_import_rules
 from taizhang.domain.registers.imports.tables.last_file import ask_renamed_columns, find_layout
 from taizhang.domain.registers.imports.tables.periods import PERIOD
 from taizhang.domain.registers.models import Entry, Layout
+from taizhang.domain.registers.steps.unapproved import hide_unreadable_decisions
 from taizhang.domain.registers.values.validation import refuse_missing_value
 from taizhang.domain.registers.values.written_texts import is_given, restore_cells
 from taizhang.kernel.tables.sheets import Table
@@ -284,6 +285,7 @@ def _compare_rows(
 ) -> EntryPlan:
     """Return the plan with each row classified as an added, changed or unchanged entry."""
     reading = plan.reading
+    matches = _hide_decisions(matches, by)
     checked = list_checked_fields(definition)
     open_questions = {question.key for question in reading.questions}
     # Until the kind of list is known, the rows may turn out to be new, so nothing is asked about overwriting entries.
@@ -294,6 +296,7 @@ def _compare_rows(
     titled = undated_journals.note_period(reading, definition)
     corrected.protect_steps()
     removed = corrected.find_removed([typed for typed in rows if typed not in matches], reading.today)
+    removed = _hide_decisions(removed, by)
     steps, faults = find_new_steps(definition, rows, matches, where, reading.today)
     months = find_new_months(rows, matches)
     required = _list_required_fields(definition, open_questions)
@@ -325,7 +328,13 @@ def _compare_rows(
             changes.append(EntryChange(typed, entry, values, steps.get(typed, {}), changed_months, is_kept, brought))
     added, changed, unchanged = _classify_changes(changes, plan.by_procedure)
     reading = reading.add([*findings, *corrected.ask(), *faults])
-    return replace(plan, reading=reading, added=added, changed=changed, unchanged=unchanged)
+    gone = hide_unreadable_decisions(plan.gone, by)
+    return replace(plan, reading=reading, added=added, changed=changed, unchanged=unchanged, gone=gone)
+
+
+def _hide_decisions(matches: Matches, by: Actor) -> Matches:
+    """Return `matches` with the values that the user may see, because the preview prints them."""
+    return dict(zip(matches, hide_unreadable_decisions(list(matches.values()), by), strict=True))
 
 
 def _filter_matches(matches: Matches, rows: Sequence[TypedRow]) -> Matches:

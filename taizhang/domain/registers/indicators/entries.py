@@ -126,7 +126,7 @@ class EntryQueries:
         """Return a filter for the entries whose choice or yes/no `field` has the value `option`."""
         literal = build_literal(option, FLAG if field.type is FieldType.FLAG else TEXT)
         if field.type is FieldType.CHOICES:
-            return is_true(build_sql("{} ? {}", FLAG, KeyTransform(field.code, self._express(extent).values), literal))
+            return is_true(build_sql("{} ? {}", FLAG, self._select_chosen(field.code, extent), literal))
         return is_true(build_sql("{} = {}", FLAG, self.select_value(field, extent), literal))
 
     def match_no_option(self, field: FieldDefinition, extent: Extent) -> Q:
@@ -138,7 +138,7 @@ class EntryQueries:
             return self.match_empty(field, extent)
         options = Value(list(field.options), ArrayField(TextField()))
         if field.type is FieldType.CHOICES:
-            chosen = KeyTransform(field.code, self._express(extent).values)
+            chosen = self._select_chosen(field.code, extent)
             return ~is_true(build_sql("{} ?| {}::text[]", FLAG, chosen, options))
         return ~is_true(build_sql("{} = ANY({}::text[])", FLAG, self.select_value(field, extent), options))
 
@@ -192,7 +192,10 @@ class EntryQueries:
         return any_of(conditions)
 
     def _select_stored(self, code: str, extent: Extent) -> Any:
-        return Cast(KeyTextTransform(code, self._express(extent).values), TextField())
+        return Cast(KeyTextTransform(code, self._express(extent).values_for(code)), TextField())
+
+    def _select_chosen(self, code: str, extent: Extent) -> KeyTransform:
+        return KeyTransform(code, self._express(extent).values_for(code))
 
     def _find_day(self, extent: Extent) -> date:
         """Return the day as of which the values and steps of entries are read."""

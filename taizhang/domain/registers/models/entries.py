@@ -1,8 +1,10 @@
 """Store the entries, steps and log rows of registers."""
 
+from collections.abc import Mapping
 from datetime import date
 from enum import StrEnum
-from typing import Self
+from types import MappingProxyType
+from typing import Any, Self
 
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import ArrayField, DateTimeRangeField, RangeOperators
@@ -114,6 +116,9 @@ class Entry(BaseModel):
     # True for a transfer that was made in the roster, without a letter.
     from_roster = models.BooleanField(default=False, db_default=False)
     cleared_on = models.DateField(null=True)  # The day on which the applicant's personal details expired.
+
+    # Not stored: the unapproved decisions that `withhold_decisions` took out of the `values` of this copy.
+    withheld: Mapping[str, Any] = MappingProxyType({})
 
     objects = EntryQuerySet.as_manager()
 

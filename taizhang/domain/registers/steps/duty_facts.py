@@ -17,8 +17,8 @@ from taizhang.core.statements import bind_keys
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.records.facts import FactSource, find_last_entries
-from taizhang.domain.registers.calculation.states import EntryState, find_readable_definition
-from taizhang.domain.registers.catalogue.versions import attach_versions
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.catalogue.versions import attach_versions, find_readable_definition
 from taizhang.domain.registers.entries.keepers import list_moves
 from taizhang.domain.registers.models import Entry, EntryMove, LogRow, StepTaken
 from taizhang.domain.registers.models.moves import select_row_keeper

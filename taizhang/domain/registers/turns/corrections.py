@@ -11,6 +11,7 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.calculation.step_order import find_steps_ahead
+from taizhang.domain.registers.calculation.withholding import list_withheld
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.parties import list_party_fields, map_parties
@@ -23,6 +24,7 @@ from taizhang.domain.registers.turns.message_words import word_deadline, word_fo
 from taizhang.domain.registers.turns.messages import queue_news
 from taizhang.domain.registers.turns.news import News
 from taizhang.domain.registers.values.keys import name_entries
+from taizhang.domain.registers.values.written_texts import drop_cells
 
 # The correction or step that changed an entry, and the entry's states before and after it.
 Change = tuple[Correction | StepTaken, EntryState, EntryState]
@@ -63,7 +65,7 @@ def _find_deadline_fields(definition: RegisterDefinition) -> set[str]:
 
 def _rewind(state: EntryState, correction: Correction) -> EntryState:
     entry = copy(state.entry)
-    entry.values = correction.before
+    entry.values = drop_cells(correction.before, list_withheld(entry))
     return replace(state, entry=entry)
 
 

@@ -98,7 +98,7 @@ def _explain_beyond_review(state: EntryState) -> list[Alert]:
         return _explain_rules(state, rules)
     approved = copy(state.waiting)
     approved.confirmed = True
-    after_approval = state.with_step(approved)
+    after_approval = state.counted.with_step(approved)
     lasting = [rule for rule in rules if rule.condition.holds(after_approval)]
     alerts = _explain_rules(state, lasting)
     if len(lasting) < len(rules):
@@ -109,14 +109,15 @@ def _explain_beyond_review(state: EntryState) -> list[Alert]:
 
 def _list_holding_rules(state: EntryState) -> list[LightRule]:
     colour = state.light
-    return [rule for rule in state.definition.light_rules if rule.colour == colour and rule.condition.holds(state)]
+    rules = (rule for rule in state.definition.light_rules if rule.colour == colour)
+    return [rule for rule in rules if rule.condition.holds(state.counted)]
 
 
 def _explain_rules(state: EntryState, rules: Sequence[LightRule]) -> list[Alert]:
     """Build the distinct alerts for `rules`, followed by one for each periodic log with overdue reports."""
     lacking = [log for log in list_periodic_logs(state.definition) if not state.ending and list_overdue(state, log)]
     rules = [rule for rule in rules if not any(_only_asks_for(rule, log) for log in lacking)]
-    alerts = (_build_alert(state, rule, clause) for rule in rules for clause in _explain_rule(state, rule))
+    alerts = (_build_alert(state, rule, clause) for rule in rules for clause in _explain_rule(state.counted, rule))
     return [*dict.fromkeys(alerts), *(_build_gap_alert(state, log) for log in lacking)]
 
 

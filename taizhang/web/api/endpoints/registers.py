@@ -50,7 +50,7 @@ from taizhang.web.register_lookups import (
     log_sealed_views,
     require_reveal,
 )
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.entries.step_lookups import get_step_to_return
 from taizhang.web.registers.lists.filters import TURNS, keep_turn
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
@@ -295,7 +295,7 @@ def _load_and_describe_entry(request: PageRequest, key: UUID) -> RegisterEntryLi
 
 
 def _describe_entries(request: PageRequest, rows: Sequence[Entry]) -> list[RegisterEntryLine]:
-    states = conceal_decisions(request, load_states(rows, request.on))
+    states = reveal_decisions(request, load_states(rows, request.on))
     return list(map(_entry, states, describe_progress(request, states), strict=True))
 
 

@@ -12,7 +12,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields, refuse_not_filler
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.steps.closures import is_protected
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -45,9 +45,9 @@ def lock_new_fields(
 
 
 def load_protected(request: PageRequest, entries: Sequence[Entry]) -> list[EntryState]:
-    """Load the states of the `entries` whose fields can be locked, without the values that the user may not see."""
+    """Load the states of the `entries` whose fields can be locked, with the values that the user may see."""
     protected = [entry for entry in entries if is_protected(entry.register.definition)]
-    return conceal_decisions(request, load_states(protected, request.today)) if protected else []
+    return reveal_decisions(request, load_states(protected, request.today)) if protected else []
 
 
 def lock_fields(request: PageRequest, states: Sequence[EntryState]) -> dict[UUID, dict[str, str]]:

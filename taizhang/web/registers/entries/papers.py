@@ -32,7 +32,7 @@ from taizhang.domain.registers.papers.catalogue import (
 from taizhang.domain.registers.papers.papers import is_coming, is_draft, list_papers
 from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.papers.plan import FormPlan, load_form_states, plan_documents
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.entries.meetings import MeetingCorrectionForm, list_meeting_lines
 from taizhang.web.registers.procedure_pages import find_pages
 from taizhang.web.ui.pages import PageRequest
@@ -87,9 +87,9 @@ def list_register_papers(definition: RegisterDefinition) -> list[OfferedForm]:
 def plan_for_user(request: PageRequest, form: WordForm | BuiltForm, rows: EntryQuerySet) -> FormPlan:
     """Return the `FormPlan` for filling the document template `form` from the entries `rows`.
 
-    Pending decisions that the user may not see are left out.
+    The documents include the unapproved decisions that the user may see.
     """
-    states = conceal_decisions(request, load_form_states(form, rows, request.on))
+    states = reveal_decisions(request, load_form_states(form, rows, request.on))
     return plan_documents(form, states, request.account, request.today)
 
 

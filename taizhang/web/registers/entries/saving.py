@@ -11,7 +11,7 @@ from taizhang.domain.registers.catalogue.sealing import is_sealed, name_openly
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.steps.sentences import Standing, describe_done, describe_state
 from taizhang.domain.registers.turns.lights import list_alerts
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.pages import PageRequest
 
@@ -44,7 +44,7 @@ class Saving:
 def describe_outcome(request: PageRequest, entry: Entry, steps: Sequence[StepTaken]) -> str:
     """Return a message on which of `steps` are now complete, followed by what the entry is waiting for, if anything."""
     entry = Entry.objects.select_related("register").get(pk=entry.pk)
-    [state] = conceal_decisions(request, load_states([entry], request.today))
+    [state] = reveal_decisions(request, load_states([entry], request.today))
     done = [describe_done(state, state.definition.steps[taken.step]) for taken in steps if taken.step in state.taken]
     present = describe_state(state)
     is_news = not done or present.standing in (Standing.WAITING, Standing.RETURNED)
@@ -60,7 +60,7 @@ def announce_outcome(request: PageRequest, entry: Entry, steps: Sequence[StepTak
 def _list_red_reasons(request: PageRequest, entry: Entry) -> list[str]:
     if "red" not in entry.register.definition.lights:
         return []
-    [state] = conceal_decisions(request, load_states([entry], request.today))
+    [state] = load_states([entry], request.today)
     return [in_words(alert.sentence) for alert in list_alerts(state) if alert.colour == "red"]
 
 

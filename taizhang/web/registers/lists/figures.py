@@ -16,7 +16,7 @@ from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.indicators.entries import EntryQueries
 from taizhang.domain.registers.indicators.measures import MeasureReader, MeasureResults, add_up_fields, measure_register
-from taizhang.domain.registers.models import EntryQuerySet, Register
+from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.values.units import (
     Quantity,
     as_share,
@@ -149,23 +149,11 @@ def _calculate(selection: EntrySelection, entry_filter: EntryFilter) -> MeasureR
     request = selection.request
     definition = selection.definition
     key = "sums", definition.sha256, entry_filter.query_string(sort=None, columns=None)
-    return cached_for_user(
-        request, key, lambda: _add_up_readable(selection, entry_filter.apply(selection.candidates)), selection.sources
-    )
 
+    def add_up() -> MeasureResults:
+        return add_up_fields(definition, entry_filter.apply(selection.candidates), request.on)
 
-def _add_up_readable(selection: EntrySelection, rows: EntryQuerySet) -> MeasureResults:
-    """Add up the fields of `rows`, leaving out the pending decisions that the user may not see yet."""
-    concealed = list(selection.concealed)
-    sums = add_up_fields(selection.definition, rows.exclude(pk__in=concealed), selection.request.on)
-    if not concealed:
-        return sums
-    # The database would add the hidden values too, so these entries are added as the user sees them.
-    for state in selection.load_states(list(rows.filter(pk__in=concealed))):
-        for code in sums.values.keys() - sums.faults.keys():
-            if isinstance(value := state.value(code), Decimal):
-                sums.values[code] = (sums.values[code] or 0) + value
-    return sums
+    return cached_for_user(request, key, add_up, selection.sources)
 
 
 def _list_sums(definition: RegisterDefinition, numbers: MeasureResults) -> list[Figure]:

@@ -4,11 +4,10 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 from hashlib import sha256
-from typing import Any
 from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
-from django.db.models import Exists, F, Func, IntegerField, JSONField, Max, Q, QuerySet, TextField, UUIDField, Value
+from django.db.models import F, Func, IntegerField, Max, QuerySet, TextField, UUIDField, Value
 from django.db.models.functions import Coalesce
 from django.utils.functional import cached_property
 
@@ -17,11 +16,9 @@ from taizhang.core.database.bulk import uuid_array
 from taizhang.core.language import active_language
 from taizhang.core.statements import bind_keys
 from taizhang.domain.registers.calculation.cache_sources import ALL_DATA, find_entry_sources
-from taizhang.domain.registers.calculation.expressions import EntryExpressions
 from taizhang.domain.registers.calculation.filters import filter_by_formula
 from taizhang.domain.registers.calculation.list_calculation import ListCalculation
-from taizhang.domain.registers.calculation.operators import SqlTemplate
-from taizhang.domain.registers.calculation.past_values import VALUES_THEN, annotate_past, select_values
+from taizhang.domain.registers.calculation.past_values import annotate_past
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import REFERENCES
@@ -46,9 +43,8 @@ from taizhang.domain.registers.turns.stored_outlooks import (
     read_outlooks,
     select_stored_outlooks,
 )
-from taizhang.domain.registers.values.stored_forms import any_of
 from taizhang.web.register_lookups import VIEW
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.head_counts import count_people
 from taizhang.web.registers.lists.filters import (
     LATE,
@@ -104,12 +100,12 @@ class EntrySelection:
     def sources(self) -> Sources:
         """The data whose changes invalidate the cached counts and sums of the filtered entries.
 
-        This is `ALL_DATA` if the filter depends on more than the entries: on who must act next, on the name of
-        something that a field refers to, or on what the user may see of a decision.
+        This is `ALL_DATA` if the filter depends on more than the entries: on who must act next, or on the name of
+        something that a field refers to.
         """
         references = (field for field in self.definition.typed_fields.values() if field.type in REFERENCES)
         seeks_name = any(getattr(self.filter, f"{PREFIX}{field.code}", "") for field in references)
-        if self.filter.turn or self.filter.task or seeks_name or self.concealed:
+        if self.filter.turn or self.filter.task or seeks_name:
             return ALL_DATA
         return self._entry_sources
 
@@ -128,7 +124,7 @@ class EntrySelection:
     @cached_property
     def candidates(self) -> EntryQuerySet:
         """The visible entries before `filter.apply` is called, narrowed by the conditions that it does not handle."""
-        rows = self._conceal(self.reached)
+        rows = self.reached
         definition = self.definition
         on = self.request.on
         if self.filter.task:
@@ -139,20 +135,6 @@ class EntrySelection:
             counted = filter_by_formula(Entry.objects.of(definition.code).active(on), definition, measure.where, on)
             rows = rows.filter(pk__in=counted.values("pk"))
         return keep_by_steps(rows, self.filter, on)
-
-    @cached_property
-    def concealed(self) -> dict[str, Any]:
-        """The values that the user may see, by entry ID, of each entry with a hidden unapproved decision."""
-        key = "concealed", self.definition.sha256, self.filter.organization, self.request.permission
-        return cached_for_user(self.request, key, lambda: _find_concealed(self.request, self.definition, self.reached))
-
-    def _conceal(self, rows: EntryQuerySet) -> EntryQuerySet:
-        """Make the filters on `rows` ignore the values of decisions that the user may not read yet."""
-        shown = self.concealed
-        if not shown:
-            return rows
-        readable_values = SqlTemplate("({} -> {}::text)", Value(shown, JSONField()), F("pk"), output_field=JSONField())
-        return rows.alias(**{VALUES_THEN: Coalesce(readable_values, select_values(self.request.on))})
 
     @cached_property
     def periods(self) -> list[tuple[str, str]]:
@@ -231,8 +213,8 @@ class EntrySelection:
         return cached_for_user(self.request, key, calculate, self._entry_sources, version)
 
     def load_states(self, entries: Sequence[Entry]) -> list[EntryState]:
-        """Return the states of `entries` with pending decisions concealed."""
-        return conceal_decisions(self.request, load_states(entries, self.request.on))
+        """Return the states of `entries` with the unapproved decisions that the user may see."""
+        return reveal_decisions(self.request, load_states(entries, self.request.on))
 
     def rank(self, rows: EntryQuerySet) -> tuple[EntryQuerySet, tuple[str, ...]]:
         """Return `rows` annotated for sorting, and the arguments for `order_by`.
@@ -265,21 +247,3 @@ class EntrySelection:
         keys = [key for key, outlook in self._calculated_outlooks.items() if condition.holds(outlook)]
         calculated = Entry.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk")
         return rows.filter(pk__in=stored.union(calculated, all=True))
-
-
-def _find_concealed(request: PageRequest, definition: RegisterDefinition, rows: EntryQuerySet) -> dict[str, Any]:
-    """Return the values visible to the user for each entry in `rows` that has an unapproved decision hidden from them.
-
-    The result is keyed by the entry's primary key as a string.
-    """
-    expressions = EntryExpressions(definition, request.on)
-    is_pending = any_of(
-        Q(~Exists(expressions.find_taken(step.code)), values_then__has_key=code)
-        for step in definition.steps.values()
-        for code in step.fields
-        if definition.fields[code].filled_by or step.filled_by
-    )
-    pending = list(rows.filter(is_pending))
-    states = load_states(pending, request.on) if pending else []
-    pairs = zip(states, conceal_decisions(request, states), strict=True)
-    return {str(shown.entry.pk): shown.entry.values for state, shown in pairs if shown is not state}

@@ -1,6 +1,6 @@
 """Sort a list by a field or by the summary of a log. Rows without a value come last, in both directions."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
@@ -9,7 +9,7 @@ from sys import maxsize
 from typing import Any
 
 from django.db import DataError, transaction
-from django.db.models import Case, F, JSONField, Value, When
+from django.db.models import F, JSONField, Value
 from django.db.models.functions import Cast, Coalesce
 
 from taizhang.domain.registers.calculation.expressions import EntryExpressions, NotExpressibleInSql
@@ -59,8 +59,6 @@ class EntrySorting:
     definition: RegisterDefinition
     by: FieldDefinition | LogSummary
     sort: str
-    # The values that the user may read of each entry with a concealed decision.
-    concealed: Mapping[str, Mapping[str, Any]]
 
     @property
     def _kind(self) -> type:
@@ -76,24 +74,13 @@ class EntrySorting:
         expressions = EntryExpressions(self.definition, self.request.on, guarded)
         by = self.by
         value = by.select(expressions) if isinstance(by, LogSummary) else self._select_field(by, expressions, rows)
-        if hidden := self._list_hidden():
-            value = Case(When(pk__in=hidden, then=None), default=value, output_field=COLUMNS[self._kind])
         return annotate_sort_value(rows, value, self._kind, self.sort)
 
-    def _list_hidden(self) -> list[str]:
-        """List the IDs of the entries whose position in the sorted list would reveal an unapproved decision."""
-        by = self.by
-        if isinstance(by, LogSummary):
-            return []
-        sources = self.definition.sources_of(by.formula) if by.formula else {by.code}
-        codes = self.definition.typed_fields.keys() & sources
-        return [key for key, values in self.concealed.items() if codes - values.keys()]
-
     def _select_field(self, field: FieldDefinition, expressions: EntryExpressions, rows: EntryQuerySet) -> Built:
+        if field.typed:
+            return expressions.read(as_sorted(field), expressions.values_for(field.code))
         try:
-            return (
-                expressions.read(as_sorted(field), expressions.values) if field.typed else expressions.value(field.code)
-            )
+            return expressions.value(field.code)
         except NotExpressibleInSql:
             values = ((state.entry.pk, state.value(field.code)) for state in iterate_states(rows, expressions.on))
             texts = {str(key): str(value) for key, value in values if isinstance(value, self._kind)}

@@ -165,7 +165,7 @@ def _find_sorting(selection: EntrySelection) -> EntrySorting | None:
     sortable: dict[str, FieldDefinition | LogSummary] = {name_column(field.code, definition): field for field in fields}
     sortable |= {summary.key: summary for summaries in list_summaries(definition) for summary in summaries}
     by = sortable.get(sort.removeprefix("-"))
-    return EntrySorting(selection.request, definition, by, sort, selection.concealed) if by else None
+    return EntrySorting(selection.request, definition, by, sort) if by else None
 
 
 def _build_table(selection: EntrySelection, order: tuple[str, ...], output_format: str) -> Table:

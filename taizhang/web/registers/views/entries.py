@@ -41,7 +41,7 @@ from taizhang.web.registers.entries.answers import (
     offer_row_review,
 )
 from taizhang.web.registers.entries.corrections import REASON, list_corrections, offer_row_reason, read_reason
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.entries.editing import lock_entries_for_post
 from taizhang.web.registers.entries.focus import choose_focus, is_long
 from taizhang.web.registers.entries.forms import NewEntryForm
@@ -89,7 +89,7 @@ def render_entry(
     meeting_correction: MeetingCorrectionForm | None = None,
 ) -> HttpResponse:
     """Render an entry's page. Any forms passed in were refused, and are shown again with their errors."""
-    state = conceal_decisions(request, load_states([entry], request.on))[0]
+    state = reveal_decisions(request, load_states([entry], request.on))[0]
     log_sealed_views(request, [entry])
     show = partial(show_masked if state.definition.sensitive else show_value, names=find_entry_names(state))
     steps = build_card(request, state, step_form)
@@ -193,7 +193,7 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
     lock_entries_for_post(request, [entry])
     definition = entry.register.definition
     pages = find_pages(definition)
-    state = conceal_decisions(request, load_states([entry], request.today))[0]
+    state = reveal_decisions(request, load_states([entry], request.today))[0]
     form = pages.change_form_class(request, state)
     merge_form(request, form, entry, skip=[REASON], sealed=form.sealed)
     if request.method == "POST" and form.is_valid():

@@ -13,6 +13,7 @@ from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.values.written_texts import find_protected
 from taizhang.web.orgs.people.forms import DisclosureForm
 from taizhang.web.register_lookups import REVEAL, find_visible_entries, get_entry, get_register, log_sealed_list_view
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.forms import RevealForm
 from taizhang.web.registers.revealing import list_masked_items
 from taizhang.web.registers.views.registers import find_listed_entries
@@ -28,7 +29,7 @@ def revelation(request: PageRequest, key: UUID) -> HttpResponse:
     """Ask for a reason, and then show one of an entry's masked numbers in full, for this response only."""
     entry = get_entry(request, key, REVEAL)
     request.no_store = True
-    items = list_masked_items(load_states([entry], request.today)[0])
+    items = list_masked_items(reveal_decisions(request, load_states([entry], request.today))[0])
     form = RevealForm(items, request.POST or None)
     back = reverse("registers:entry", args=[key])
     context: dict[str, object] = {"entry": entry, "definition": entry.register.definition, "back": back}

@@ -18,7 +18,7 @@ from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.models import StepTaken
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.register_lookups import REVIEW, VIEW, WRITE, get_entry, get_step, get_waiting_step
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.entries.saving import Saving, announce_outcome, describe_outcome
 from taizhang.web.registers.entries.step_card import build_step_form
 from taizhang.web.registers.entries.step_forms import DayForm
@@ -38,7 +38,7 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
     step = steps.get(request.POST.get("step", ""))
     if step is None:
         raise Refused(N_("This step cannot be taken now."), N_("Open the entry again."), code="registers.step")
-    state = conceal_decisions(request, load_states([entry], request.today))[0]
+    state = reveal_decisions(request, load_states([entry], request.today))[0]
     if step not in state.next_steps:
         require_seen([entry.pk], request.by)  # If a colleague has moved the entry on, the form is of no more use.
     form = build_step_form(build_card(request, state), step, is_sent=True)

@@ -24,7 +24,7 @@ from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.system.memory_files import create_memory_file
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.kernel.tables.vocabulary import row_words
-from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import reveal_decisions
 from taizhang.web.registers.logs.tables import list_log_sheets
 from taizhang.web.registers.workbooks.columns import (
     EntryLines,
@@ -73,7 +73,7 @@ class RegisterWorkbook:
     layout: Layout
     on: date
     whole: Mapping[str, str] | None = None  # Maps encrypted numbers to their revealed text.
-    request: PageRequest | None = None  # If set, pending decisions that this request's user may not see are concealed.
+    request: PageRequest | None = None  # If set, the unapproved decisions that its user may see are written too.
 
     def respond(self, rows: EntryQuerySet | None) -> FileResponse:
         """Return the workbook of `rows` as a download. If `rows` is None, return a blank workbook to fill in."""
@@ -119,7 +119,7 @@ class RegisterWorkbook:
         waiting = entries.select_related("register", "organization").iterator(CHUNK)
         while part := list(islice(waiting, CHUNK)):
             states = load_states(part, self.on)
-            yield from lines.read(conceal_decisions(self.request, states) if self.request else states, first)
+            yield from lines.read(reveal_decisions(self.request, states) if self.request else states, first)
             first += len(part)
 
     def _example(self, columns: Sequence[WorkbookColumn]) -> list[Any]:

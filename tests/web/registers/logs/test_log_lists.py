@@ -175,7 +175,7 @@ def test_a_workbook_has_a_sheet_for_each_log_and_imports_unchanged(town, repairs
 def test_neither_a_filter_nor_a_workbook_gives_away_a_decision_before_its_step(town, repairs, officer):
     change_entry(entry=repairs["东桥"], values={"grade": "poor"}, by=SEED)
     for browser, knows in ((officer, True), (browser_of(town.street_officer), False)):
-        assert bool(list_names(said(browser.get(LIST, {"field_grade": "poor"})))) is knows
+        assert not list_names(said(browser.get(LIST, {"field_grade": "poor"})))
         for address in ("workbook/", "?format=xlsx", "?format=xlsx&columns=grade"):
             rows = load_workbook(downloaded(browser.get(LIST + address))).active.values
             assert any("欠佳" in row for row in rows) is knows

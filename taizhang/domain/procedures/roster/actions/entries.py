@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
@@ -18,9 +17,10 @@ from taizhang.domain.procedures.changes import ActionChanges
 from taizhang.domain.procedures.roster.actions.relocations import Relocation
 from taizhang.domain.procedures.roster.disagreements import has_change, list_lost_changes
 from taizhang.domain.procedures.roster.itineraries import Whereabouts, plan_endings, plan_itinerary
+from taizhang.domain.registers.actions.effects.progress import load_stored_states
 from taizhang.domain.registers.actions.effects.turns import update_turns
 from taizhang.domain.registers.calculation.operators import build_sql, is_true
-from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.catalogue.versions import attach_versions, list_all_versions
 from taizhang.domain.registers.definitions.people import list_naming_fields, moves_with_person
 from taizhang.domain.registers.models import Entry, EntryMove, EntryQuerySet, MoveCause
@@ -102,7 +102,7 @@ def _lock_states(entries: EntryQuerySet, by: Actor) -> list[EntryState]:
     rows = [entry for entry in attach_versions(locked) if entry.register.readable]
     if not rows:
         return []
-    return [replace(state, entry=row) for state, row in zip(load_states(rows, by.on), rows, strict=True)]
+    return load_stored_states(rows, by)
 
 
 def _relocate(states: Sequence[EntryState], where: Whereabouts, by: Actor) -> list[Entry]:

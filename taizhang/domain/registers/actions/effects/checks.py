@@ -7,9 +7,10 @@ from datetime import date
 from taizhang.core.actor import Actor
 from taizhang.core.safeguards.doubts import Doubt, report_doubts
 from taizhang.domain.registers.actions.effects.day_order import DayCheck
+from taizhang.domain.registers.actions.effects.progress import defer_states
 from taizhang.domain.registers.calculation.checks import find_too_large
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
-from taizhang.domain.registers.calculation.states import EntryState, defer_states, load_states
+from taizhang.domain.registers.calculation.states import EntryState, load_states, withhold_from_states
 from taizhang.domain.registers.definitions.register import Check, RegisterDefinition
 from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, LogRow, Register
@@ -36,7 +37,7 @@ def require_checks(
     block a repair. `rows` are the log rows that the change adds or corrects. With `is_strict=False`, the definition's
     checks and its order of days are skipped, and the caller warns about them instead.
     """
-    _require_checks(register.definition, defer_states(entries, by.on), touched, rows=rows, is_strict=is_strict)
+    _require_checks(register.definition, defer_states(entries, by), touched, rows=rows, is_strict=is_strict)
 
 
 def require_checks_of_past_year(register: Register, entries: Sequence[Entry], year: int, by: Actor) -> None:
@@ -79,6 +80,12 @@ def _require_checks(
     rows: Sequence[LogRow] = (),
     is_strict: bool = True,
 ) -> None:
+    if touched is not None and definition.decided_codes.isdisjoint(touched):
+        # An unapproved decision is checked only when it is entered, and again when its step is complete.
+        states = _withhold(states)
+        asked = (code for step in definition.steps.values() if step.code in touched for code in step.fields)
+        touched = {*touched, *definition.decided_codes.intersection(asked)}
+
     def is_concerned(formula: Formula) -> bool:
         return touched is None or not definition.sources_of(formula).isdisjoint(touched)
 
@@ -99,6 +106,12 @@ def _require_checks(
     faults |= find_part(definition, EntryRules).find_faults(states, touched)
     if faults:
         raise EntriesRefused(faults)
+
+
+def _withhold(states: Iterable[EntryState]) -> Iterator[EntryState]:
+    """Yield `states` without their unapproved decisions, so that no query runs unless the result is iterated."""
+    if loaded := list(states):
+        yield from withhold_from_states(loaded, loaded[0].on)
 
 
 def _find_fault(state: EntryState, checks: Sequence[Check]) -> Refused | None:

@@ -17,7 +17,7 @@ from taizhang.domain.duties.actions.decisions import (
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.registers.calculation.endings import is_open
-from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.calculation.states import EntryState, load_states, withhold_from_states
 from taizhang.domain.registers.calculation.step_order import find_steps_ahead
 from taizhang.domain.registers.catalogue.sealing import BEFORE_STEP, find_sealed_versions, label_openly
 from taizhang.domain.registers.entries.confinement import names_lower
@@ -101,6 +101,7 @@ def update_duties(states: Sequence[EntryState], by: Actor) -> list[Duty]:
 
     Missing duties are created. Return the duties that already existed for outstanding or taken steps.
     """
+    states = withhold_from_states(states, by.on)
     owners = Owners(states, by.on)
     by_entry = {state.entry.pk: state for state in states}
     rows = Deadline.objects.filter(entry__in=list(by_entry)).values_list("pk", "entry_id", "step")

@@ -1,7 +1,7 @@
 """Update an entry's stored progress and duties after its steps change."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from uuid import UUID
 
@@ -16,13 +16,23 @@ from taizhang.domain.registers.signals import entries_changed
 from taizhang.domain.registers.steps.progress import find_last_step
 
 
-def load_state(entry: Entry, by: Actor) -> EntryState:
-    """Load the current `EntryState` of a register entry whose database row is locked.
+def load_stored_states(entries: Sequence[Entry], by: Actor) -> list[EntryState]:
+    """Load the current states of register entries whose database rows are locked, for an action that changes them.
 
-    The state holds the `entry` object itself. `load_states` may substitute a copy with an earlier day's values, which
+    Each state holds the given object itself, with its unapproved decisions. `load_states` may substitute a copy, which
     must never be saved.
     """
-    return replace(load_states([entry], by.on)[0], entry=entry)
+    return [replace(state, entry=entry) for entry, state in zip(entries, load_states(entries, by.on), strict=True)]
+
+
+def load_state(entry: Entry, by: Actor) -> EntryState:
+    """Load the state of one locked entry, as `load_stored_states` does."""
+    return load_stored_states([entry], by)[0]
+
+
+def defer_states(entries: Sequence[Entry], by: Actor) -> Iterator[EntryState]:
+    """Yield the result of `load_stored_states` lazily, so that no query runs unless it is iterated."""
+    yield from load_stored_states(entries, by)
 
 
 def update_progress(entry: Entry, by: Actor) -> None:
@@ -32,8 +42,7 @@ def update_progress(entry: Entry, by: Actor) -> None:
 
 def update_progress_of_all(entries: Sequence[Entry], by: Actor) -> None:
     """Store the last step of each entry and update its deadlines, with a fixed number of queries."""
-    states = load_states(entries, by.on)
-    store_progress([replace(state, entry=entry) for entry, state in zip(entries, states, strict=True)], by)
+    store_progress(load_stored_states(entries, by), by)
 
 
 def store_progress(states: Sequence[EntryState], by: Actor) -> None:

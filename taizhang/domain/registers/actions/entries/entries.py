@@ -40,6 +40,7 @@ from taizhang.domain.registers.actions.effects.closures import protect_entries, 
 from taizhang.domain.registers.actions.effects.deadlines import end_deadlines, issue_first_deadlines, update_deadlines
 from taizhang.domain.registers.actions.effects.efforts import count_effort
 from taizhang.domain.registers.actions.effects.presence import restore_participations
+from taizhang.domain.registers.actions.effects.progress import defer_states, load_stored_states
 from taizhang.domain.registers.actions.effects.proposals import (
     find_own_corrections,
     has_second_person,
@@ -52,7 +53,7 @@ from taizhang.domain.registers.actions.effects.revocations import reopen_invalid
 from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
 from taizhang.domain.registers.actions.effects.yearly_plans import renew_plans
 from taizhang.domain.registers.actions.entries.numbering import reserve_serials
-from taizhang.domain.registers.calculation.states import defer_states, load_states
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.catalogue.year_end import refuse_ended
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.doubts import find_finished_doubts, find_law_doubts
@@ -66,6 +67,7 @@ from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.signals import entries_changed, entries_corrected, entry_restored
 from taizhang.domain.registers.steps.rules import refuse_while_proposed
+from taizhang.domain.registers.steps.unapproved import hide_unreadable_decisions
 from taizhang.domain.registers.turns.notifications import notify_proposed, notify_recorded, notify_removed
 from taizhang.domain.registers.values.keys import name_entries
 from taizhang.domain.registers.values.memberships import find_step_days
@@ -121,7 +123,8 @@ def add_entry(*, register: Register, entry: EntryInput, by: Actor) -> Entry:
     completed = _find_rules(register).list_completed_fields(register.definition)
     values = {key: value for key, value in existing.values.items() if field_code(key) in completed} | values
     sent = {"organization": entry.organization, "values": values, "opened_on": entry.opened_on or existing.opened_on}
-    return require_same(existing, sent)
+    require_same(hide_unreadable_decisions([existing], by)[0], sent)
+    return existing
 
 
 def _find_rules(register: Register) -> EntryRules:
@@ -188,7 +191,7 @@ def complete_entries(register: Register, rows: Sequence[Entry], by: Actor, *, is
     report_doubts(find_law_doubts(register.definition, rows, by.on))
     issue_first_deadlines(rows, by)
     rules = _find_rules(register)
-    rules.apply(register.definition, defer_states(rows, by.on), by)
+    rules.apply(register.definition, defer_states(rows, by), by)
     if rows:
         first = rows[0]
         others = [entry.pk for entry in rows[1:]]
@@ -196,7 +199,7 @@ def complete_entries(register: Register, rows: Sequence[Entry], by: Actor, *, is
         note(Note("registers.add", first, by, details=details, subjects=others))
     count_effort(((row, len(row.values)) for row in rows), by)
     notify_recorded(rows, by)
-    rules.announce(defer_states(rows, by.on), by)
+    rules.announce(defer_states(rows, by), by)
     entries_changed.send(sender=Entry, entries=rows, by=by)
 
 
@@ -324,7 +327,7 @@ def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], because: str = 
     rows = lock_entries(changes)
     names = NameLookup(by.on)
     changes = {row.pk: _complete_changes(row, changes[row.pk], names) for row in rows}
-    changed = {row.pk: fields for row in rows if (fields := _find_changed(row, changes[row.pk]))}
+    changed = _map_changed(rows, changes, by)
     changing = [row for row in rows if row.pk in changed]
     closures = protect_values(changing, changed, by)
     # Here `closure.basis` holds only the fields that must wait. `direct` is the rest, and `held` is those fields.
@@ -339,6 +342,18 @@ def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], because: str = 
                 held[row.pk] = drop_cells(read_changes(earlier), given) | held.get(row.pk, {})
     apply_corrections(changing, {**changes, **direct}, by, because=because)
     return _propose_corrections([row for row in rows if row.pk in held], held, own, because, by) if held else []
+
+
+def _map_changed(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> dict[UUID, list[str]]:
+    """Return, by entry ID, the codes of the fields that `changes` change.
+
+    A value for a decision that the user may not see counts as a change, even if it equals the stored one.
+    """
+    changed = {row.pk: _find_changed(row, changes[row.pk]) for row in rows}
+    deciding = [row for row in rows if row.register.definition.decided_codes & set(map(field_code, changes[row.pk]))]
+    for seen in hide_unreadable_decisions(deciding, by):
+        changed[seen.pk] += [code for code in _find_changed(seen, changes[seen.pk]) if code not in changed[seen.pk]]
+    return {key: codes for key, codes in changed.items() if codes}
 
 
 def _complete_changes(entry: Entry, changes: Mapping[str, Any], names: NameLookup) -> Mapping[str, Any]:
@@ -454,8 +469,8 @@ def _write_values(
         require_checks(register, entries, by, touched)
         if any(step.within or step.due for step in register.definition.steps.values()):
             update_deadlines(load_states(entries, by.on), by)
-        rules.apply(register.definition, defer_states(entries, by.on), by)
-        rules.announce(defer_states(entries, by.on), by)
+        rules.apply(register.definition, defer_states(entries, by), by)
+        rules.announce(defer_states(entries, by), by)
     entries_corrected.send(sender=Entry, corrections=corrections, by=by)
 
 
@@ -524,7 +539,7 @@ def mark_entries_removed(entries: Sequence[Entry], because: str, by: Actor) -> N
     notify_removed(entries, by)
     for register, removed in group_by_register(entries):
         rules = _find_rules(register)
-        rules.apply(register.definition, defer_states(removed, by.on), by)
+        rules.apply(register.definition, defer_states(removed, by), by)
         rules.remove(removed)
 
 
@@ -546,7 +561,7 @@ def restore_entry(*, entry: Entry, by: Actor) -> None:
     locked.save(update_fields=["removed_at", "removed_because", "person", "values", "name"])
     restore_participations(locked)
     withdraw_notices(kind=Kind.ENTRY_REMOVED, about_ids=[locked.pk])
-    states = load_states([locked], by.on)
+    states = load_stored_states([locked], by)
     update_deadlines(states, by)
     rules.apply(locked.register.definition, states, by)
     note(Note("registers.restore", locked, by))

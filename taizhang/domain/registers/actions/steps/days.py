@@ -9,11 +9,11 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.actions.effects.checks import require_checks, require_day_order
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
-from taizhang.domain.registers.actions.effects.progress import update_progress
+from taizhang.domain.registers.actions.effects.progress import load_state, update_progress
 from taizhang.domain.registers.actions.effects.proposals import propose, withdraw_request
 from taizhang.domain.registers.actions.entries.entries import lock_entry
 from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
-from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import Rights, refuse_not_filler
 from taizhang.domain.registers.models import StepTaken
@@ -34,7 +34,7 @@ def correct_step_day(*, step: StepTaken, on: date, by: Actor) -> StepTaken | Non
     withdraws the user's own waiting correction of it.
     """
     entry = lock_entry(step.entry)
-    state = load_states([entry], by.on)[0]
+    state = load_state(entry, by)
     taken = next((row for row in state.steps if row == step and row.step in state.definition.steps), None)
     if taken is None:
         raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")

@@ -14,7 +14,7 @@ from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
-from taizhang.domain.registers.actions.effects.progress import update_progress
+from taizhang.domain.registers.actions.effects.progress import load_state, update_progress
 from taizhang.domain.registers.actions.effects.proposals import has_second_person, propose
 from taizhang.domain.registers.actions.effects.submissions import decide, get_submission, submit_for_confirmation
 from taizhang.domain.registers.actions.entries.entries import lock_entry
@@ -41,7 +41,7 @@ def correct_meeting(*, step: StepTaken, choice: MeetingChoice, on: date | None =
     step or a later one, a proposal is returned instead, and the old meeting applies until the proposal is approved.
     """
     entry = lock_entry(step.entry)
-    state = replace(load_states([entry], by.on)[0], entry=entry)
+    state = load_state(entry, by)
     taken = _require_correctable(state, step, by)
     definition = state.definition.steps[taken.step]
     meeting = read_choice(state, definition, choice, on or taken.on)

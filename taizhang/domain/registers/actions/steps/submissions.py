@@ -31,6 +31,7 @@ from taizhang.domain.registers.steps.beginnings import find_needed_days, list_st
 from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.meetings.choices import MeetingChoice, Occasion
 from taizhang.domain.registers.steps.rules import require_possible, require_values
+from taizhang.domain.registers.steps.unapproved import hide_unreadable_decisions
 from taizhang.domain.registers.values.memberships import assign_step_days
 from taizhang.domain.registers.values.refusals import SeveralRefused
 from taizhang.domain.registers.values.validation import InputContext, ParsedCell, ValuesRefused, read_values
@@ -114,7 +115,8 @@ def _save_values(entry: Entry, steps: Sequence[StepInput], values: Mapping[str, 
     }
     parsed = read_values(fields, values, place)
     # A step's form repeats stored values, which does not take back a waiting correction of them.
-    changed = [code for code in fields if not is_same(entry.values, parsed, code)]
+    [seen] = hide_unreadable_decisions([entry], by)
+    changed = [code for code in fields if not is_same(seen.values, parsed, code)]
     changes = restore_cells(parsed, changed)
     change_entries(changes={entry.pk: changes}, by=by)
     saved = copy(entry)

@@ -289,10 +289,10 @@ def ask_edited(answers: Answers, definition: RegisterDefinition, pairs: Matches)
 
 
 def _describe_edit(typed: TypedRow, entry: Entry, definition: RegisterDefinition) -> str:
-    """Return the entry's name with the first value that the row changes."""
+    """Return the entry's name with the first value that the row changes, except a decision, which may be secret."""
     for code, field in definition.typed_fields.items():
         is_printable = field.type not in REFERENCES and is_given(typed.values, code)
-        if is_printable and not is_same(entry.values, typed.values, code):
+        if is_printable and code not in definition.decided_codes and not is_same(entry.values, typed.values, code):
             change = f"{print_cell(field, entry.values)} → {print_cell(field, typed.values)}"
             return f"{entry.name} · {field.label.zh}: {change}"
     return f"{entry.name} → {name_row(typed.row, definition)}"
