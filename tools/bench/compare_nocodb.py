@@ -2,8 +2,8 @@
 
 The products take turns, so each has the machine to itself. Both receive an unrelated write before each visit.
 
-The log rows are left out, because NocoDB needs an hour to link a million rows. NocoDB returns JSON data, whereas
-Taizhang renders whole pages.
+Each API returns the newest 60 entries with the same stored columns, and without totals. Taizhang adds what it
+calculates from each entry's steps and ten log rows. NocoDB has no log rows, because it needs an hour to link a million.
 
 With Node.js 22, install it with `pnpm add --config.node-linker=hoisted --allow-build=sqlite3 nocodb@0.301.3`. If only
 package registries can be reached, override its dependency xlsx with version 0.18.5. Save these lines as index.js, and
@@ -21,42 +21,41 @@ results of both products in the format of tools/bench/results/, and a table of t
 import json
 import os
 import sys
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from http.client import HTTPConnection
 from secrets import token_hex
-from statistics import quantiles
 from time import perf_counter
 from typing import Any
-from urllib.parse import quote, urlsplit
+from urllib.parse import urlsplit
 
 from tools.bench.__main__ import AGAINST, JSON, export_options, machine, run_all
 from tools.bench.measurements import Figure
+from tools.bench.register_visits import API_PAGE, API_ROWS, FILTERED_API_PAGE, VISITS, describe_visits, label_visits
 from tools.bench.timing import interleaved, middle, spread
 
 ENTRIES = 100_000
 IMPORTED = 20_000
 ROUNDS = 3
-VISITS = 20
-# Of a page of ours, and of a column of our board.
-ROWS = 30
-CARDS = 12
+TARGET_RATIO = 0.5  # The longest median for a page of our API, compared with NocoDB's.
 A_REQUEST = 100  # rows that it takes at once
 TIERS = ("provincial", "municipal", "district", "district")
 STEPS = ("signed", "planned", "land", "started")
 FIELDS = {
+    "Number": "SingleLineText",
     "Name": "SingleLineText",
     "Tier": "SingleSelect",
     "Investment": "Currency",
     "Planned": "Currency",
-    "Start": "Date",
-    "Leader": "SingleLineText",
+    "Opened": "Date",
     "Organisation": "SingleLineText",
     "Step": "SingleSelect",
+    "Start": "Date",
+    "Leader": "SingleLineText",
 }
+LISTED = [name for name in FIELDS if name not in ("Start", "Leader")]  # Only the imported rows have these two.
 CHOICES = {"Tier": sorted({*TIERS}), "Step": [*STEPS, "finished"]}
 COMMAND = ".venv/bin/python -m tools.bench.compare_nocodb URL TOKEN"
 Row = dict[str, Any]
@@ -85,13 +84,11 @@ class Peer:
 
 @dataclass(frozen=True)
 class Table:
-    """The table, with the identifiers of its base, itself, its view and its fields."""
+    """A table, with the identifiers of its base and itself."""
 
     peer: Peer
     base: str
     name: str
-    view: str
-    fields: dict[str, str]
 
     def add(self, count: int, row: Callable[[int], Row]) -> None:
         """Insert rows, as many at once as it takes."""
@@ -99,15 +96,10 @@ class Table:
             rows = [row(place) for place in range(first, min(first + A_REQUEST, count))]
             self.peer.ask(f"/api/v1/db/data/bulk/noco/{self.base}/{self.name}", rows)
 
-    def pages(self) -> dict[str, list[str]]:
-        """Return what stands for each page of ours: the requests that a browser sends together."""
-        sums = json.dumps([{"field": self.fields[name], "type": "sum"} for name in ("Investment", "Planned")])
-        records = f"/api/v2/tables/{self.name}/records?limit={ROWS}"
-        totals = f"/api/v2/tables/{self.name}/aggregate?viewId={self.view}&aggregation={quote(sums)}"
-        provincial = "&where=(Tier,eq,provincial)"
-        board = f"/api/v1/db/data/noco/{self.base}/{self.name}/group/{self.fields['Step']}?limit={CARDS}"
-        filtered = [records + provincial, totals + provincial]
-        return {"list with totals": [records, totals], "list filtered by a field": filtered, "board view": [board]}
+    def pages(self) -> dict[str, str]:
+        """Return the request that stands for each page of our API."""
+        records = f"/api/v2/tables/{self.name}/records?limit={API_ROWS}&sort=-Id&fields=Id,{','.join(LISTED)}"
+        return {API_PAGE: records, FILTERED_API_PAGE: f"{records}&where=(Step,eq,{STEPS[0]})"}
 
 
 def main(address: str, token: str) -> None:
@@ -119,14 +111,22 @@ def main(address: str, token: str) -> None:
     ours = run_all(["registers"], JSON).results.get("registers")
     if ours is None:
         raise SystemExit("The benchmark `registers` failed.")
-    run["benchmarks"] = {"registers": ours, "compare_nocodb": theirs}
+    our_values = {result["what"]: result["value"] for result in ours}
+    ratio = _compare_medians(our_values, {result["what"]: result["value"] for result in theirs})
+    run["benchmarks"] = {"registers": [*ours, ratio.values()], "compare_nocodb": theirs}
     print(json.dumps(run, ensure_ascii=False, indent=1))
 
-    our_values = {result["what"]: result["value"] for result in ours}
     print(f"{'Taizhang':>10} {'NocoDB':>10}", file=sys.stderr)
     for result in theirs:
         our_value = our_values[result["what"]]
         print(f"{our_value:>10.1f} {result['value']:>10.1f} {result['unit']:<2} {result['what']}", file=sys.stderr)
+    print(ratio, file=sys.stderr)
+
+
+def _compare_medians(ours: Mapping[str, Any], theirs: Mapping[str, Any]) -> Figure:
+    label = label_visits(API_PAGE, "median")
+    note = f"{ours[label]:.1f} ms against {theirs[label]:.1f} ms"
+    return Figure(f"{label}: ratio over NocoDB", ours[label] / theirs[label], "×", at_most=TARGET_RATIO, note=note)
 
 
 def measure_nocodb(peer: Peer) -> list[Figure]:
@@ -134,7 +134,7 @@ def measure_nocodb(peer: Peer) -> list[Figure]:
     table = _make_table(peer)
     unrelated = _make_table(peer)
     table.add(ENTRIES, _entry)
-    figures = [_visit(unrelated, name, requests) for name, requests in table.pages().items()]
+    figures = [figure for name, path in table.pages().items() for figure in _visit(unrelated, name, path)]
     took = interleaved(ROUNDS, peer=lambda number: table.add(IMPORTED, partial(_imported, number)))["peer"]
     return [*figures, Figure("Time to import 20,000 entries", middle(took), "s", note=spread(took))]
 
@@ -144,13 +144,13 @@ def _make_table(peer: Peer) -> Table:
     options = {name: {"options": {"choices": [{"title": each} for each in every]}} for name, every in CHOICES.items()}
     fields = [{"title": name, "type": kind, **options.get(name, {})} for name, kind in FIELDS.items()]
     made = peer.ask(f"/api/v3/meta/bases/{base}/tables", {"title": "Projects", "fields": fields})
-    return Table(peer, base, made["id"], made["views"][0]["id"], {each["title"]: each["id"] for each in made["fields"]})
+    return Table(peer, base, made["id"])
 
 
 def _entry(place: int) -> Row:
     money = {"Investment": place * 1000, "Planned": 12000}
-    where = {"Organisation": f"4101030{place % 100:02}", "Step": STEPS[place % 4], "Start": "2018-03-01"}
-    return {"Name": f"项目{place}", "Tier": TIERS[place % 4], **money, **where}
+    where = {"Organisation": f"4101030{place % 100:02}", "Step": STEPS[place % 4], "Opened": "2018-01-02"}
+    return {"Number": f"2018-{place + 1:04}", "Name": f"项目{place}", "Tier": TIERS[place % 4], **money, **where}
 
 
 def _imported(number: int, place: int) -> Row:
@@ -158,16 +158,17 @@ def _imported(number: int, place: int) -> Row:
     return {"Name": f"新{number}项目{place}", "Tier": "provincial", **more}
 
 
-def _visit(unrelated: Table, name: str, requests: list[str]) -> Figure:
-    """Measure how long the answers take after a row was added to the table `unrelated`, nineteen times of twenty."""
+def _visit(unrelated: Table, name: str, path: str) -> list[Figure]:
+    """Measure how long a page takes after a row was added to the table `unrelated`."""
     took = []
-    with ThreadPoolExecutor(len(requests)) as together:
-        for _visit in range(VISITS + 1):
-            unrelated.add(1, _entry)
-            start = perf_counter()
-            list(together.map(unrelated.peer.ask, requests))
-            took.append(1000 * (perf_counter() - start))
-    return Figure(f"Response time with 100,000 entries: {name}, p95", quantiles(took[1:], n=20)[18], "ms")
+    for _visit in range(VISITS + 1):
+        unrelated.add(1, _entry)
+        start = perf_counter()
+        page = unrelated.peer.ask(path)
+        took.append(1000 * (perf_counter() - start))
+        if len(page["list"]) != API_ROWS:
+            raise RuntimeError(f"{path}: {len(page['list'])} rows")
+    return describe_visits(name, took[1:])
 
 
 if __name__ == "__main__":

@@ -1,9 +1,9 @@
 """Measure the list of a register with 100,000 entries and a million log rows.
 
-A member is added before each visit, because somebody in a district is always at work. The other pages and the import
-have no targets. They are the work that `tools.bench.compare_nocodb` gives to NocoDB.
+A member is added before each visit, because somebody in a district is always at work. The pages of the API and the
+import are the work that `tools.bench.compare_nocodb` gives to NocoDB.
 
-With `--against`, both commits also open a list of 20,000 entries and import 20,000 more, and their processor times are
+With `--against`, both commits also do the work in `COMPARED` on such a register, and their processor times are
 compared. The job that adds the import's to-do items afterwards is measured by itself.
 """
 
@@ -16,7 +16,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
-from statistics import mean, quantiles
+from statistics import mean
 from tempfile import TemporaryDirectory
 from time import perf_counter
 from typing import Any
@@ -47,15 +47,36 @@ from tools.bench import register_timer
 from tools.bench.district_folders import EMPTY, ROOT, copy_data, environment, folders
 from tools.bench.earlier_commit import install_with_district
 from tools.bench.measurements import Figure
+from tools.bench.register_timer import REGISTER, STREET
+from tools.bench.register_visits import API_PAGE, API_ROWS, FILTERED_API_PAGE, VISITS, describe_visits
 from tools.bench.rosters import actor, district
 
 ENTRIES = 100_000
 ROWS_EACH = 10
 IMPORTED = 20_000
-VISITS = 20
-TARGET_RATIO = 0.55  # The most processor time for the list and for the import, compared with commit d30b73a4.
+# The highest ratios of processor time, by the commit with which they are compared.
+TARGETS = {
+    "d30b73a4": {register_timer.LIST: 0.55, register_timer.IMPORT: 0.55},
+    "5a591e2c": {
+        register_timer.LIST: 0.25,
+        register_timer.LIGHT: 0.05,
+        register_timer.DEADLINE: 0.05,
+        register_timer.CHARTS: 0.05,
+        register_timer.WORKBOOK: 0.50,
+        register_timer.SAVING: 1.1,
+    },
+}
+# Each work of the timers, with its description, the rounds that only load code or fill caches, and the measured ones.
+COMPARED = (
+    (register_timer.LIST, "the list after an unrelated action, until its rows appear", 1, VISITS),
+    (register_timer.SAVING, "saving an entry", 1, VISITS),
+    (register_timer.LIGHT, "the list filtered by light, with its totals", 0, 1),
+    (register_timer.DEADLINE, "a street's list filtered by deadline, with its totals", 0, 1),
+    (register_timer.CHARTS, "the charts after an unrelated action", 1, 1),
+    (register_timer.WORKBOOK, "a street's workbook", 0, 1),
+    (register_timer.IMPORT, "importing 20,000 entries", 0, 1),
+)
 RUN_TIMER = f"import runpy; runpy.run_path({register_timer.__file__!r}, run_name='__main__')"
-STREET = "410103000"
 STEPS = ("signed", "planned", "land", "started")
 COLUMNS = (
     *("id", "register_id", "register_code", "organization_id", "year", "serial", "name", "values", "opened_on"),
@@ -70,7 +91,7 @@ FROM registers_entry entry, generate_series(0, %s) month
 
 
 def run() -> list[Figure]:
-    """Measure the large register, and then compare a smaller one with an earlier commit if one is named."""
+    """Measure the large register, and then compare it with an earlier commit if one is named."""
     figures = measure_large_register()
     if commit := os.environ.get("BENCH_AGAINST"):
         figures += compare_with_commit(Path(os.environ["TAIZHANG_KEPT"]), commit)
@@ -80,35 +101,38 @@ def run() -> list[Figure]:
 def measure_large_register() -> list[Figure]:
     """Fill the register, visit its pages, and import a workbook."""
     district()
-    register = publish_register(definition=load_definition(REGISTERS / "investment-projects.yaml"), by=actor())
+    register = publish_register(definition=load_definition(REGISTERS / f"{REGISTER}.yaml"), by=actor())
     _fill(register)
     browser = _sign_in()
     address = f"/registers/{register.code}/"
+    api_address = f"/api/v1/registers/{register.code}/entries?limit={API_ROWS}"
     return [
-        _visit(browser, "list with totals", address, 1000),
-        _visit(browser, "list filtered by a field", f"{address}?field_tier=provincial", None),
-        _visit(browser, "board view", f"{address}?view=board", None),
+        *_visit(browser, "list, until its rows appear", address, 1000),
+        *_visit(browser, "list with totals", f"{address}?all=1", 1000),
+        *_visit(browser, "list filtered by a field", f"{address}?field_tier=provincial"),
+        *_visit(browser, "list filtered by light", f"{address}?light=red"),
+        *_visit(browser, "board view", f"{address}?view=board"),
+        *_visit(browser, API_PAGE, api_address),
+        *_visit(browser, FILTERED_API_PAGE, f"{api_address}&step={STEPS[0]}"),
         _import(register, _write_book()),
     ]
 
 
 def compare_with_commit(kept: Path, commit: str) -> list[Figure]:
-    """Measure the processor time of the list and of the import, in this commit and in an earlier one by turns."""
+    """Measure the processor time of the work in `COMPARED`, in this commit and in an earlier one by turns."""
     checkout, python = install_with_district(kept, commit, EMPTY)
+    figures = []
     with (
         _start_timer(folders(kept, (EMPTY,))[0], ROOT, sys.executable) as own,
         _start_timer(checkout / "var" / EMPTY, checkout, python) as earlier,
     ):
-        timers = own, earlier
-        rounds = [[_ask(timer, register_timer.LIST) for timer in timers] for _visit in range(1 + VISITS)]
-        visits = [mean(of_timer) for of_timer in zip(*rounds[1:], strict=True)]  # The first round loads the code.
-        imports = [_ask(timer, register_timer.IMPORT) for timer in timers]
+        for work, name, unmeasured, measured in COMPARED:
+            rounds = [[_ask(timer, work) for timer in (own, earlier)] for _round in range(unmeasured + measured)]
+            ours, theirs = map(mean, zip(*rounds[unmeasured:], strict=True))
+            what = f"Processor time of {name}: ratio over commit {commit}"
+            note = f"{ours:.3f} s against {theirs:.3f} s"
+            figures.append(Figure(what, ours / theirs, "×", at_most=TARGETS.get(commit, {}).get(work), note=note))
         job = _ask(own, register_timer.JOB)
-    figures = []
-    for name, seconds in (("a list of 20,000 entries after an action", visits), ("importing 20,000 entries", imports)):
-        what = f"Processor time of {name}: ratio over commit {commit}"
-        note = f"{seconds[0]:.3f} s against {seconds[1]:.3f} s"
-        figures.append(Figure(what, seconds[0] / seconds[1], "×", at_most=TARGET_RATIO, note=note))
     what = "Processor time of the job that adds the to-do items of 20,000 entries"
     return [*figures, Figure(what, job, "s", is_published=True)]
 
@@ -120,7 +144,7 @@ def _start_timer(empty: Path, checkout: Path, python: Path | str) -> Iterator[su
         folder = Path(home) / EMPTY
         copy_data(empty, folder)
         pipe = subprocess.PIPE
-        command = [python, "-c", RUN_TIMER]
+        command = [python, "-c", RUN_TIMER, str(ENTRIES)]
         with subprocess.Popen(
             command, cwd=checkout, env=environment(folder), stdin=pipe, stdout=pipe, text=True
         ) as timer:
@@ -175,8 +199,8 @@ def _sign_in() -> Client:
     return browser
 
 
-def _visit(browser: Client, name: str, address: str, at_most: float | None) -> Figure:
-    """Measure how long a page takes after an unrelated action, nineteen times of twenty."""
+def _visit(browser: Client, name: str, address: str, at_most: float | None = None) -> list[Figure]:
+    """Measure how long a page takes after an unrelated action."""
     browser.get(address)
     took = []
     for _visit in range(VISITS):
@@ -186,8 +210,7 @@ def _visit(browser: Client, name: str, address: str, at_most: float | None) -> F
         took.append(1000 * (perf_counter() - start))
         if answer.status_code != 200:
             raise RuntimeError(f"{address}: {answer.status_code}")
-    label = f"Response time with 100,000 entries: {name}, p95"
-    return Figure(label, quantiles(took, n=20)[18], "ms", at_most=at_most, is_published=True)
+    return describe_visits(name, took, at_most)
 
 
 def _write_book() -> io.BytesIO:
