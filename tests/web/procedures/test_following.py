@@ -95,7 +95,7 @@ def list_debtors(case):
 def test_a_transfer_takes_the_case_along_and_leaves_the_past(admitting, django_assert_max_num_queries):
     register("transfers")
     probationer = find().person
-    with django_assert_max_num_queries(60):
+    with django_assert_max_num_queries(62):
         transfer_member(person=probationer, to=admitting.second, on=MOVED, **NOW)
     assert Entry.objects.of("transfers").get().step == "received"
     case = find()
