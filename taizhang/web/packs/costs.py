@@ -17,8 +17,8 @@ from taizhang.domain.duties.issuing.obligations import (
     PlannedDuty,
     Ruling,
     calendar_around,
-    find_rhythm,
     list_rulings,
+    pair_with_rhythms,
 )
 from taizhang.domain.duties.packfile.definitions import RequirementRule
 from taizhang.domain.duties.packfile.pack import PackFile
@@ -107,10 +107,8 @@ class DraftForecast:
         if rule.code not in self._changed or rule.rhythm.every.kind is None:
             return
         old = next((entry for entry in self.drafted.preceding.institutions if entry.code == rule.code), None)
-        samples = {
-            (find_rhythm(old, organization), find_rhythm(rule, organization)): organization
-            for organization in self._obliged_organizations
-        }
+        paired = pair_with_rhythms(self._obliged_organizations, [old, rule])
+        samples = {rhythms: organization for organization, rhythms in paired}
         days = Span(self.drafted.first_day, date(self._year, 12, 31))
         for (before, after), organization in samples.items():
             if before != after:

@@ -7,10 +7,10 @@ from datetime import date
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
+from taizhang.domain.assessments.schemes.pack_trial import load_obliged_organizations
+from taizhang.domain.duties.issuing.obligations import ObligedOrganization, pair_with_rhythms
 from taizhang.domain.duties.packfile.definitions import RequirementRule
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.domain.orgs.facts import get_organization_facts
-from taizhang.kernel.errors import Refused
 from taizhang.web.duties import pack_labels
 from taizhang.web.packs.views.packs import compare_checklists
 
@@ -52,15 +52,12 @@ def compare_packs(today: PackFile | None, new: PackFile) -> list[PackDifference]
 
 
 def compare_reach(today: PackFile | None, new: PackFile, on: date) -> list[Reach]:
-    """List the requirements that apply to more or fewer organisations under the rule pack `new`.
-
-    This takes four queries, however many organisations there are.
-    """
-    facts = [organization_facts.values() for organization_facts in get_organization_facts(None, on).values()]
-    before = {rule.code: _count(rule, facts) for rule in today.institutions} if today else {}
+    """List the requirements that apply to more or fewer organisations under the rule pack `new`."""
+    organizations = load_obliged_organizations(on)
+    before = {rule.code: _count(rule, organizations) for rule in today.institutions} if today else {}
     reaches = []
     for rule in new.institutions:
-        count = _count(rule, facts)
+        count = _count(rule, organizations)
         if count != before.get(rule.code, 0):
             reaches.append(Reach(in_words(rule.name), before.get(rule.code, 0), count))
     new_codes = {rule.code for rule in new.institutions}
@@ -68,16 +65,9 @@ def compare_reach(today: PackFile | None, new: PackFile, on: date) -> list[Reach
     return reaches + [Reach(in_words(rule.name), before[rule.code], 0) for rule in dropped if before[rule.code]]
 
 
-def _count(rule: RequirementRule, facts: list[dict[str, object]]) -> int:
-    return sum(_holds(rule, values) for values in facts)
-
-
-def _holds(rule: RequirementRule, values: dict[str, object]) -> bool:
-    """Return whether `rule` applies to an organisation with the facts `values`. Missing facts give False."""
-    try:
-        return rule.applies.holds(values)
-    except Refused:
-        return False
+def _count(rule: RequirementRule, organizations: list[ObligedOrganization]) -> int:
+    """Count the `organizations` to which the requirement `rule` applies."""
+    return sum(rhythm is not None for _organization, [rhythm] in pair_with_rhythms(organizations, [rule]))
 
 
 def _heading(today: PackFile, new: PackFile) -> Iterator[PackDifference]:

@@ -10,6 +10,7 @@ from taizhang.domain.duties.issuing.obligations import DutyPlanner, ObligedOrgan
 from taizhang.domain.duties.packfile.pack import load_pack_file
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.rules.conditions import Condition
 from taizhang.kernel.workdays import Calendar
 from tests.support.factories.duties import ERQI
 
@@ -77,6 +78,18 @@ def test_a_term_runs_from_the_election():
     assert keys(planned("2018-M01", due), "L15") == ["2018-06-15"]
     assert keys(planned("2018-M07", due), "L15") == []
     assert keys(planned("2018-M01", ower(term_ends_within_year=True)), "L15") == []  # an unknown day is not missed
+
+
+def test_organisations_that_differ_only_in_a_variant_or_their_term_get_their_own_rhythms():
+    lecture = ERQI_RULES.requirement("L04")
+    variant = Condition.parse("members > 5", {"members": int}), replace(lecture.rhythm, times=2)
+    rules = replace(ERQI_RULES, institutions=(replace(lecture, variants=(variant,)),))
+    planner = DutyPlanner(Period.parse("2018-Q1"), ALWAYS.first, Calendar.plain())
+    plan = planner.plan([Ruling(rules, STANDARDS, ALWAYS)], [ower(), ower(members=6), ower()])
+    assert [each.needed for each in plan.owed] == [1, 2, 1]
+
+    due = [ower(elected_on=date(2018 - years, 6, 15), term_years=years, term_ends_within_year=True) for years in (3, 5)]
+    assert keys(planned("2018-M01", *due), "L15") == ["2018-06-15", "2018-06-15"]
 
 
 def test_what_does_not_apply_is_counted_once():

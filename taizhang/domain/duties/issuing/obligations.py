@@ -6,7 +6,7 @@ change, `Ruling.judge` decides which pack governs an occurrence, so that none is
 the reasons for requirements that are not owed.
 """
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from uuid import UUID
@@ -24,6 +24,7 @@ from taizhang.kernel.workdays import Calendar
 
 ANCHORED = frozenset({Every.TERM, Every.ANNIVERSARY})
 Judged = tuple["Ruling", Occurrence, int]  # A pack, an occurrence, and the number of gatherings that it needs.
+Rhythms = tuple[Rhythm | None, ...]  # A requirement's schedule in each of some packs, or None where it does not apply.
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,8 +142,7 @@ class DutyPlanner:
         each rule pack of `rulings`, or None where a pack lacks it.
         """
         occurrences_by_rhythms: dict[tuple[object, ...], list[Judged]] = {}
-        for organization in organizations:
-            rhythms = [find_rhythm(rule, organization) for rule in rules]
+        for organization, rhythms in pair_with_rhythms(organizations, rules):
             if rules[-1] is not None and rhythms[-1] is None:
                 plan.not_applicable.add((organization.organization_id, code))
             anchor = organization.elected_on if any(rhythm and rhythm.every in ANCHORED for rhythm in rhythms) else None
@@ -159,11 +159,8 @@ class DutyPlanner:
                         PlannedDuty(organization.organization_id, ruling.standards[code], code, occurrence, needed)
                     )
 
-    def _judge(self, rulings: Sequence[Ruling], rhythms: Sequence[Rhythm | None], anchor: date | None) -> list[Judged]:
-        """Return one requirement's occurrences in the planned period, each with the rule pack that governs it.
-
-        `rhythms` holds the requirement's schedule in each pack of `rulings`, or None where it does not apply.
-        """
+    def _judge(self, rulings: Sequence[Ruling], rhythms: Rhythms, anchor: date | None) -> list[Judged]:
+        """Return one requirement's occurrences in the planned period, each with the rule pack that governs it."""
         period_days = Span(self.period.first, self.period.last)
         days = Span(date(period_days.first.year, 1, 1), period_days.last) if len(rulings) > 1 else period_days
         judged: list[Judged] = []
@@ -180,8 +177,23 @@ class DutyPlanner:
         return [entry for entry in judged if entry[1].span.overlaps(period_days)]
 
 
-def find_rhythm(rule: RequirementRule | None, organization: ObligedOrganization) -> Rhythm | None:
-    """Return how often an organisation must meet the requirement `rule`, or None if it does not apply."""
+def pair_with_rhythms(
+    organizations: Iterable[ObligedOrganization], rules: Sequence[RequirementRule | None]
+) -> Iterator[tuple[ObligedOrganization, Rhythms]]:
+    """Yield each organisation with how often it must meet each of `rules`, or None where a rule does not apply.
+
+    The conditions are tested once for all organisations that agree in the facts which the rules name.
+    """
+    names = {name for rule in rules if rule is not None for name in rule.list_deciding_facts()}
+    rhythms_by_facts: dict[tuple[object, ...], Rhythms] = {}
+    for organization in organizations:
+        facts = tuple(map(organization.facts.get, names))
+        if facts not in rhythms_by_facts:
+            rhythms_by_facts[facts] = tuple(_find_rhythm(rule, organization) for rule in rules)
+        yield organization, rhythms_by_facts[facts]
+
+
+def _find_rhythm(rule: RequirementRule | None, organization: ObligedOrganization) -> Rhythm | None:
     return rule.rhythm_for(organization.facts) if rule is not None and rule.applies.holds(organization.facts) else None
 
 

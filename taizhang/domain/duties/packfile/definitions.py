@@ -131,6 +131,7 @@ FACTS = {
     "exempt_members": Fact(int, "可不参加的党员数", "exempt members"),
     "year": Fact(int, "年份", "year", is_year=True),
 }
+TERM_YEARS = "term_years"  # The fact that a rhythm may follow. Conditions cannot name it.
 # Words for the kinds of evidence that may be stored but never required (整治形式主义为基层减负若干规定, 2024).
 PICTURE_WORDS = frozenset(
     ["photo", "photograph", "video", "audio", "picture", "image", "screenshot", "track", "location", "facial", "selfie"]
@@ -353,8 +354,12 @@ class RequirementRule:
         the organisation's own length of term.
         """
         rhythm = next((rhythm for condition, rhythm in self.variants if condition.holds(values)), self.rhythm)
-        years = values.get("term_years")
+        years = values.get(TERM_YEARS)
         return _with_years(rhythm, years) if rhythm.follows_term and isinstance(years, int) else rhythm
+
+    def list_deciding_facts(self) -> set[str]:
+        """List the names of the facts that decide whether the requirement applies, and what `rhythm_for` returns."""
+        return {TERM_YEARS}.union(self.applies.names(), *(condition.names() for condition, _rhythm in self.variants))
 
     def rhythm_for_known_facts(self, known: Mapping[str, object]) -> Rhythm:
         """Return the requirement's schedule for an organisation, using only the facts in `known`.
