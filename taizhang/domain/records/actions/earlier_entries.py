@@ -33,14 +33,20 @@ def _count_earlier_records(duties: DutyQuerySet, by: Actor) -> None:
     days = duties.aggregate(first=Min("first_on"), last=Max("grace_until"))
     if days["first"] is None:
         return
-    recorded = Activity.objects.active().filter(
-        ~is_false(), organization__in=duties.values("organization"), held_on__range=(days["first"], days["last"])
+    recorded = Activity.objects.active().filter(~is_false(), held_on__range=(days["first"], days["last"]))
+    # Most duties are issued before their period begins, so that no gathering can count for them yet.
+    held_since = Activity.objects.filter(organization=OuterRef("organization"), held_on__gte=OuterRef("first_on"))
+    rows = duties.filter(Exists(held_since)).order_by("due_on", "id").values_list(*CandidateDuty._fields)
+    begun = [CandidateDuty(*row) for row in rows]
+    if not begun:
+        return
+    recorded = recorded.filter(
+        organization__in={duty.organization_id for duty in begun},
+        institutions__overlap=sorted({duty.institution for duty in begun}),
     )
     activities = list(recorded.select_related("submission").defer("minutes").order_by("held_on", "id"))
-    rows = duties.filter(organization__in=recorded.values("organization")).order_by("due_on", "id")
-    candidates = ClaimableDuties.of(CandidateDuty(*row) for row in rows.values_list(*CandidateDuty._fields))
     claimed = set(Claim.objects.filter(activity__in=recorded).values_list("activity_id", "duty__institution"))
-    claims = list(_build_claims(activities, candidates, claimed))
+    claims = list(_build_claims(activities, ClaimableDuties.of(begun), claimed))
     insert_many(Claim, claims)
     if doubtful := {claim.activity.pk: claim.activity for claim in claims if claim.activity.doubts}:
         mark_claims(doubtful, PacksByDay.load(), by)
