@@ -88,7 +88,7 @@ def find_undecided_records(on: date) -> ActivityQuerySet:
 def may_be_waiting(on: date) -> Q:
     """Build a cheap pre-filter for the organisations whose number of exempt members may await confirmation.
 
-    It matches every organisation that does await one, so a home page needs to count the members of only these.
+    It matches every organisation that does await one, so a list needs to count the members of only these.
     """
     return (
         Q(organization__in=_list_unusual_rosters(on))

@@ -13,7 +13,7 @@ from taizhang.domain.duties.actions.waiver_requests import confirm_waivers, refu
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.waivers.requests import find_open_requests
 from taizhang.domain.records.actions.exemptions import decide_exemptions, withdraw_exemption_decision
-from taizhang.domain.records.rolls.exemptions import find_waiting_shares
+from taizhang.domain.records.rolls.exemptions import find_waiting_shares, may_be_waiting
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import add_dated
 from taizhang.web.api.responses import Created, Items
@@ -86,7 +86,8 @@ def waiver_decision(request: PageRequest, body: WaiverDecisionSent) -> Items[Wai
 @get("exempt-shares", "exempt_shares", REVIEW, Items[ExemptShare])
 def exempt_shares(request: PageRequest) -> Items[ExemptShare]:
     """List the branches whose share of exempt members awaits confirmation now."""
-    rows = find_waiting_shares(find_branches(request), request.today).select_related("organization").order_by("path")
+    branches = find_branches(request).filter(may_be_waiting(request.today))
+    rows = find_waiting_shares(branches, request.today).select_related("organization").order_by("path")
     return Items(
         items=[
             ExemptShare(organization=row.organization.code, exempt=row.exempt, members=row.members, since=row.since)
