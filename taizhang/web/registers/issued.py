@@ -18,7 +18,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.catalogue.versions import find_live_versions
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.entries.issuers import is_asked
+from taizhang.domain.registers.entries.issuers import find_issuer, is_asked
 from taizhang.domain.registers.models import Register
 from taizhang.web.additions import Addition, Counted, Lookup, ToDo
 from taizhang.web.orgs.context import has_permission_over
@@ -55,7 +55,7 @@ def _list_asked(place: Placement, on: date, versions: list[Counted]) -> Iterator
     for version in versions:
         register = find_live_versions(on).get(version.id)
         definition = register.readable if register else None
-        if definition and is_asked(place, definition, on):
+        if definition and is_asked(place, definition, find_issuer(definition, on)):
             yield definition
 
 

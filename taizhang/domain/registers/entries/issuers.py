@@ -25,12 +25,11 @@ def find_area_path(definition: RegisterDefinition, on: date) -> str:
     return issuer.path if issuer else ""
 
 
-def is_asked(place: Placement, definition: RegisterDefinition, on: date) -> bool:
-    """Check whether the office that has issued a register asks the organisation at `place` to fill it.
+def is_asked(place: Placement, definition: RegisterDefinition, issuer: PartyPlace | None) -> bool:
+    """Check whether `issuer`, the office that has issued a register, asks the organisation at `place` to fill it.
 
     If branches keep the register, the committees between them and that office are not asked.
     """
-    issuer = find_issuer(definition, on)
     if issuer is None or place.path == issuer.path or not place.path.startswith(issuer.path):
         return False
     branch_kinds = [kind for kind in definition.kept_by if kind in ALL_BRANCHES]

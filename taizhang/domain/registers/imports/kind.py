@@ -8,11 +8,13 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
+from taizhang.core.cache import request_cache
 from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
 from taizhang.domain.imports.comparison import BroughtRow
 from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.orgs.advisory_locks import is_previewing
+from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entries, remove_entries
 from taizhang.domain.registers.actions.steps.takeover import (
     EntryHistory,
@@ -58,7 +60,9 @@ def write_entries(plan: EntryPlan, by: Actor, step: Step) -> ImportSummary:
     rows = {key: change.typed for key, change in changes.items()}
     try:
         plan.by_procedure.write_before(rows, by)
-        _write(plan, register, changes, by)
+        # Each row looks up its issuer and its parties in the tree, which saving entries does not change.
+        with request_cache(tables=TREE_TABLES):
+            _write(plan, register, changes, by)
         plan.by_procedure.write_after(rows, by)
     except EntriesRefused as refused:
         for key, fault in refused.faults.items():

@@ -19,7 +19,7 @@ def announce_register(register: Register, by: Actor) -> None:
     if issuer is None or issuer.is_closed:
         return
     places = {place.organization_id: place for place in Placement.objects.on(by.on).under(issuer.path)}
-    asked = [key for key, place in places.items() if is_asked(place, definition, by.on)]
+    asked = [key for key, place in places.items() if is_asked(place, definition, issuer)]
 
     def find_holders(permission: Permission) -> set[UUID]:
         holders = holders_below(permission, path=issuer.path, on=by.on, among=asked)
