@@ -27,7 +27,7 @@ from tests.web.query_counts_helpers import grow
 pytestmark = pytest.mark.slow
 PROJECTS = "/registers/investment-projects/"
 REGISTER_PAGES = (f"{PROJECTS}?turn=mine", PROJECTS, f"{PROJECTS}?light=yellow", f"{PROJECTS}?view=chart")
-LISTS = ("/people/", "/ledger/?view=duties", "/ledger/")
+LISTS = ("/people/", "/ledger/?view=duties", "/ledger/", "/inbox/?view=others")
 FIGURES = "/overview/?view=figures"
 # A version that an assessment refers to is never edited. Stored outlooks give the same result as their calculation.
 UNCHANGING = {"assessments_schemeversion", "registers_storedoutlook"}

@@ -38,7 +38,7 @@ from taizhang.web.reminders.lists import OwedItem
 from taizhang.web.reminders.offices import select_below
 from taizhang.web.ui.desk import Desk, DeskView
 from taizhang.web.ui.formats import format_day, format_number
-from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.pages import PageRequest, cached_for_user, within
 
 
 def list_owed_work(request: PageRequest, desks: Sequence[Desk]) -> list[OwedItem]:
@@ -59,7 +59,8 @@ def _list_for_desk(request: PageRequest, desk: Desk) -> Iterator[OwedItem]:
     offices = _list_offices_below(request, desk)
     if desk.may(Permission.DUTIES_VIEW):
         yield from _list_duties(request, desk, offices)
-        yield from _count_overdue_duties(request, offices)
+        key = ("overdue duties", [office.path for office in offices])
+        yield from cached_for_user(request, key, lambda: list(_count_overdue_duties(request, offices)))
         yield from _pass_to_offices(_list_assignments(request, desk), offices)
     if desk.may(Permission.RECORDS_VIEW):
         yield from _count_late_reviews(request, offices)
@@ -87,10 +88,10 @@ def _list_duties(request: PageRequest, desk: Desk, offices: Sequence[Placement])
     The duties of `offices` and of the organisations below them are left out.
     """
     today = request.today
-    places = Placement.objects.on(today).under(desk.place.path).exclude(path=desk.place.path)
-    for office in offices:
-        places = places.exclude(path__startswith=office.path)
-    duties = Duty.objects.filter(standard__isnull=False, organization__in=places.values("organization"))
+    office_paths = tuple(office.path for office in offices)
+    below = Placement.objects.on(today).under(desk.place.path).exclude(path=desk.place.path).order_by()
+    keys = [key for key, path in below.values_list("organization", "path") if not path.startswith(office_paths)]
+    duties = Duty.objects.filter(standard__isnull=False, organization__in=keys)
     duties = duties.filter(due_on__lte=today + DAYS_AHEAD).begun(today).within_reach(today).to_do(today)
     visible = within(request, duties.placed(today), Permission.DUTIES_VIEW)
     return describe_owed_duties(request, list(visible.values_list("pk", flat=True)))
