@@ -70,6 +70,8 @@ MIDDLEWARE = [
     "django.middleware.http.ConditionalGetMiddleware",
     "taizhang.web.ui.requests.browsers.vary_on_browser",
     "django.middleware.locale.LocaleMiddleware",
+    # This precedes all that can answer with a page or a redirect, and all that reads the session.
+    "taizhang.web.api.exports.KeyMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     # This must run after the CSRF check and before the first query.

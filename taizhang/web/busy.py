@@ -10,8 +10,8 @@ from taizhang.web.programme.schedules import is_demo_loading
 from taizhang.web.ui.http import CHUNK, SAFE, is_htmx, refusal_sentence, wants_json
 from taizhang.web.ui.requests.errors import RETRY_AFTER, UNAVAILABLE
 from taizhang.web.ui.requests.failure_page import Failure, alert_response, failure_response
-from taizhang.web.ui.requests.middleware import MACHINES
 from taizhang.web.ui.requests.problems import problem_response
+from taizhang.web.ui.requests.programs import is_from_program
 from taizhang.web.ui.submissions.kept_forms import keep_form
 
 SENTENCES = (N_("The server is busy, so this request was not carried out."), N_("Try again in a few seconds."))
@@ -26,7 +26,7 @@ DEMO_NOTE = N_("The demo is still loading visits, results, reports and registers
 
 def busy_response(request: HttpRequest) -> HttpResponse:
     """Return a 503 response with Retry-After, in the format that suits the request: API, script or page."""
-    if request.path_info.startswith(MACHINES):
+    if is_from_program(request):
         response = problem_response(UNAVAILABLE, Refused(*SENTENCES, code="api.busy"))
     elif wants_json(request) or is_htmx(request):
         response = _answer_script(request)

@@ -91,8 +91,9 @@ def require_reveal(request: PageRequest, register: Register, organization_id: UU
         N_("“{register}” holds personal details that you do not have permission to view."),
         N_("Ask the office above, or the security administrator.")
         if request.account.key is None
-        else N_("Create a key with this permission, or ask the security administrator for the post."),
+        else N_("Create a key with the permission {permission}, or ask the security administrator for the post."),
         code="registers.sealed",
+        permission=REVEAL.value,
         register=register.title,
     )
 

@@ -18,8 +18,8 @@ from taizhang.web.access.networks import UNNAMED_PROXY
 from taizhang.web.ui.http import SAFE
 from taizhang.web.ui.requests.errors import server_error
 from taizhang.web.ui.requests.problems import failure_problem, problem_response
+from taizhang.web.ui.requests.programs import is_from_program
 
-API = "/api/"
 FORWARDED = "HTTP_X_FORWARDED_"
 HEALTH_QUERY = "SELECT FROM django_session LIMIT 0"  # This also fails if the schema, or the right to read it, is gone.
 HEALTH_PAGE = "400.html"  # This template has the frame and static files of all pages, and needs no request.
@@ -69,13 +69,13 @@ def _is_proxy(text: str) -> bool:
 
 
 def refuse_plain_api_calls(get_response: Handler) -> Handler:
-    """Middleware that refuses API calls over plain HTTP.
+    """Middleware that refuses the requests of programs over plain HTTP.
 
     They are not redirected, because a client would follow the redirect and keep sending its key unencrypted.
     """
 
     def answer(request: HttpRequest) -> HttpResponse:
-        if not settings.SECURE_SSL_REDIRECT or request.is_secure() or not request.path_info.startswith(API):
+        if not settings.SECURE_SSL_REDIRECT or request.is_secure() or not is_from_program(request):
             return get_response(request)
         refusal = Refused(
             N_("The API can only be called over HTTPS."),
@@ -105,9 +105,9 @@ def limit_time(get_response: Handler) -> Handler:
 
 
 def answer_failure(request: HttpRequest) -> HttpResponse:
-    """Return the error response for the exception being handled: JSON problem details for the API, else a page."""
+    """Return the error response for the exception being handled: JSON problem details for a program, else a page."""
     failure = sys.exc_info()[1]
-    if failure is None or not request.path_info.startswith(API):
+    if failure is None or not is_from_program(request):
         return server_error(request)
     with translation.override(translation.get_language_from_request(request)):
         return failure_problem(failure)

@@ -12,6 +12,7 @@ from string import Template
 from django.http.cookie import parse_cookie
 
 from taizhang.config.messages import FOLDERS, HANT, translate_message
+from taizhang.domain.access.key_secrets import read_secret
 from taizhang.kernel.errors import N_
 
 PAGE = Template(Path(__file__).with_suffix(".html").read_text("utf-8"))
@@ -62,7 +63,7 @@ def build_response(method: str, path: str, headers: Message, progress: StartupPr
     accepted = headers.get("Accept", "")
     if path == "/healthz":
         return _encode_json({"starting": _describe(progress, language)})
-    if path.startswith("/api/"):
+    if path.startswith("/api/") or read_secret(headers.get("Authorization", "")):
         return _encode_json(_build_problem(language), "application/problem+json")
     sentence = " ".join(translate_message(part, language) for part in (NOT_DONE, TRY_AGAIN))
     if "application/json" in accepted and "text/html" not in accepted:

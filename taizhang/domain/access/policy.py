@@ -352,6 +352,11 @@ def is_self(account: Account | AnonymousUser, person_id: UUID) -> bool:
     return is_same_person and getattr(account, "key", None) is None
 
 
+def is_tied_to_organization(account: Account) -> bool:
+    """Check whether a request has an API key for one organisation, which opens no tasks of its owner elsewhere."""
+    return account.key is not None and account.key.organization_id is not None
+
+
 def find_grants_of_permission(permission: Permission, on: date) -> GrantQuerySet:
     """Return the grants on `on` that give `permission` to people with an open account.
 

@@ -8,6 +8,7 @@ from django.db.models import Q
 from django.utils.translation import gettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
+from taizhang.domain.access import policy
 from taizhang.domain.access.models import has_left
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs.in_force import find_pack
@@ -39,7 +40,7 @@ STAGE_BADGES: Mapping[str, str] = {
 def find_visible_consultations(request: PageRequest) -> ConsultationQuerySet:
     """Find the expert consultations that the user may see."""
     reach = within(request, Consultation.objects.all(), VIEW).values("pk")
-    assigned = _assigned(request)
+    assigned = Q() if policy.is_tied_to_organization(request.account) else _assigned(request)
     return Consultation.objects.filter(Q(pk__in=reach) | assigned).placed(request.on).known()
 
 

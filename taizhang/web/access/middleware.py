@@ -18,8 +18,8 @@ from taizhang.web.ui import clock
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import refusal_sentence
 from taizhang.web.ui.pages import signed_in_account
-from taizhang.web.ui.requests.middleware import MACHINES
 from taizhang.web.ui.requests.problems import FORBIDDEN, problem_response
+from taizhang.web.ui.requests.programs import is_from_program
 from taizhang.web.ui.requests.sign_in_redirects import redirect_to_sign_in, redirect_to_sign_in_step
 
 OPEN_PATHS = ("/accounts/logout/", "/accounts/first-password/", "/language/", "/static/", "/help/")
@@ -41,7 +41,7 @@ def require_admin_network(
         if not refusal:
             return get_response(request)
         logout(request)
-        if request.path.startswith(MACHINES):
+        if is_from_program(request):
             return problem_response(FORBIDDEN, refusal)
         messages.error(request, refusal_sentence(refusal))
         return redirect_to_sign_in(request)

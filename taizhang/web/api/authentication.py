@@ -1,17 +1,20 @@
 """Authenticate API requests by key or session, and check their permission, rate, size and media type."""
 
 import time
+from dataclasses import replace
 
 from allauth.account.adapter import get_adapter
 from django.conf import settings
 from django.http import HttpRequest
 from ninja.utils import check_csrf
 
-from taizhang.core.actor import Actor, Channel
+from taizhang.core.actor import Channel
 from taizhang.domain.access import policy
-from taizhang.domain.access.actions.keys import PREFIX, find_key
+from taizhang.domain.access.actions.keys import find_key
 from taizhang.domain.access.actions.networks import Entrance
+from taizhang.domain.access.key_secrets import read_secret
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Permission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.networks import check_network
 from taizhang.web.api.endpoint import MEGABYTE, Endpoint, check_parameters
@@ -39,9 +42,7 @@ def authorize(request: HttpRequest, endpoint: Endpoint) -> PageRequest:
         check_parameters(request, endpoint)
         return prepare_request(request, endpoint.gate)
     account = authenticate(request)
-    _limit_rate(account)
-    if endpoint.permission is not None and not policy.may(account, endpoint.permission, on=clock.today()):
-        raise _forbidden(account)
+    admit(account, endpoint.permission)
     _refuse_form(request, endpoint)
     if not endpoint.reads and account.key is None and check_csrf(request) is not None:
         raise api_error(
@@ -54,8 +55,15 @@ def authorize(request: HttpRequest, endpoint: Endpoint) -> PageRequest:
     ready = prepare_request(request, endpoint.gate)
     ready.decides = endpoint.decides
     seen = read_tag_version(request) if endpoint.decides else None
-    ready.by = Actor(account.person.name, ready.by.at, account.person_id, Channel.API, _key_name(account), seen)
+    ready.by = replace(ready.by, channel=Channel.API, seen=seen)
     return ready
+
+
+def admit(account: Account, permission: Permission | None) -> None:
+    """Count a request against its caller's rate. Raise `ApiError` above that, or if the caller lacks `permission`."""
+    _limit_rate(account)
+    if permission is not None and not policy.may(account, permission, on=clock.today()):
+        raise _forbidden(account, permission)
 
 
 def authenticate(request: HttpRequest) -> Account:
@@ -70,9 +78,8 @@ def authenticate(request: HttpRequest) -> Account:
 
 
 def _of_key(request: HttpRequest, header: str) -> Account:
-    scheme, _gap, secret = header.partition(" ")
-    fits = scheme.lower() == "bearer" and secret.startswith(PREFIX)
-    key = find_key(secret.strip(), on=clock.today()) if fits else None
+    secret = read_secret(header)
+    key = find_key(secret, on=clock.today()) if secret else None
     if key is None or not key.account.is_active:
         _refuse_guessing(request)
         raise ApiError(401, _nobody(), CHALLENGE)
@@ -143,16 +150,21 @@ def _limit_rate(account: Account) -> None:
         raise _too_often(error, MINUTE - second)
 
 
-def _forbidden(account: Account) -> ApiError:
+def _forbidden(account: Account, permission: Permission) -> ApiError:
     if account.key is not None:
         return api_error(
             403,
             "api.scope",
-            N_("This key does not have this permission, or its owner's post does not include it."),
-            N_("Create a key with this permission, or ask the security administrator for the post."),
+            N_("This key does not have the permission {permission}, or its owner's post does not include it."),
+            N_("Create a key with the permission {permission}, or ask the security administrator for the post."),
+            permission=permission.value,
         )
     return api_error(
-        403, "access.post", N_("Your post does not include this permission."), N_("Ask the security administrator.")
+        403,
+        "access.post",
+        N_("Your post does not include the permission {permission}."),
+        N_("Ask the security administrator."),
+        permission=permission.value,
     )
 
 
@@ -192,7 +204,3 @@ def _refuse_form(request: HttpRequest, endpoint: Endpoint) -> None:
         )
     if (request.content_params or {}).get("charset", "utf-8").lower() not in ("utf-8", "utf8"):
         raise api_error(415, "api.content-type", N_("Send text in UTF-8."), N_("State this in Content-Type."))
-
-
-def _key_name(account: Account) -> str:
-    return account.key.name if account.key is not None else ""

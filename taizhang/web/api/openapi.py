@@ -1,5 +1,6 @@
 """Bind all endpoints to django-ninja, and describe them in OpenAPI 3.1."""
 
+from collections.abc import Iterable
 from functools import cache
 from importlib import import_module
 from pathlib import Path
@@ -18,6 +19,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import ENDPOINTS, PERMISSIONS, Endpoint, describe_parameters
 from taizhang.web.api.schemas import StrictParser
+from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.requests import problems
 from taizhang.web.ui.requests.problems import ACCEPT, MEDIA, TITLES, ApiError, FieldProblem, Problem, describe_faults
 
@@ -44,11 +46,14 @@ TEXT = """This API offers the same actions and permissions as the pages. Every c
 ALWAYS = (400, 401, 403, 404, 405, 406, 422, 429)
 OF_CHANGES = (409, 411, 413, 415)
 OF_VERSIONS = (412, 428)
+OF_EXPORTS = (401, 403, 404, 422, 429)
+EXPORT_PATH = "/{page}/"
 SECURITY = {
     "key": {"type": "http", "scheme": "bearer", "description": "An API key, created on the user's page of keys"},
     "session": {"type": "apiKey", "in": "cookie", "name": settings.SESSION_COOKIE_NAME},
 }
 JSON = "application/json"
+FILE = {"schema": {"type": "string", "format": "binary"}}
 SCHEMAS = "#/components/schemas/"
 
 
@@ -163,6 +168,7 @@ def describe_api() -> dict[str, Any]:
     for methods in schema["paths"].values():
         for operation in methods.values():
             _complete(operation, by_name[operation["operationId"]])
+    schema["paths"][EXPORT_PATH] = {"get": _describe_export()}
     return schema
 
 
@@ -173,7 +179,7 @@ def _complete(operation: dict[str, Any], endpoint: Endpoint) -> None:
     if endpoint.public:
         operation["security"] = []
     if endpoint.media != JSON:
-        operation["requestBody"] = {"required": True, "content": {endpoint.media: {}}}
+        operation["requestBody"] = {"required": True, "content": {endpoint.media: FILE}}
     success: dict[str, Any] = operation["responses"].pop(200)
     success["headers"] = {"ETag": {"schema": {"type": "string"}, "description": "The version of this response"}}
     responses: dict[str, Any] = {"200": success}
@@ -181,16 +187,45 @@ def _complete(operation: dict[str, Any], endpoint: Endpoint) -> None:
         responses["304"] = {"description": "The client already has this version."}
     elif endpoint.method == "POST":
         responses["201"] = success
-    for status in (*ALWAYS, *(() if endpoint.reads else OF_CHANGES), *(OF_VERSIONS if endpoint.matched else ())):
-        responses[str(status)] = {"$ref": f"#/components/responses/{status}"}
+    statuses = (*ALWAYS, *(() if endpoint.reads else OF_CHANGES), *(OF_VERSIONS if endpoint.matched else ()))
+    responses |= _refer_to_refusals(statuses)
     operation["responses"] = dict(sorted(responses.items()))
 
 
 def _headers(endpoint: Endpoint) -> list[dict[str, Any]]:
     if not endpoint.matched:
         return []
-    schema = {"type": "string"}
-    return [{"name": "If-Match", "in": "header", "schema": schema, "description": "The ETag of the version to change"}]
+    text = "The ETag of the version to change"
+    return [{"name": "If-Match", "in": "header", "required": True, "schema": {"type": "string"}, "description": text}]
+
+
+def _describe_export() -> dict[str, Any]:
+    """Describe the operation that downloads a list. Its addresses are those of pages, which `exports.py` opens."""
+    text = {"type": "string"}
+    address = {"description": "The path of the list's page, such as people or ledger", "schema": text}
+    filters = {
+        "description": "The query of that page, such as view=duties and period=2018",
+        "schema": {"type": "object", "additionalProperties": text},
+    }
+    # Generators of clients recognise a file only by the generic type.
+    workbook = {"description": "The workbook", "content": {XLSX_TYPE: FILE, "application/octet-stream": FILE}}
+    return {
+        "operationId": "export",
+        "summary": "Download a list as a workbook.",
+        "description": "Needs the permission of the list's page, which a response with status 403 names.",
+        "tags": ["exports"],
+        "security": [{"key": []}],
+        "parameters": [
+            {"name": "page", "in": "path", "required": True, **address},
+            {"name": "format", "in": "query", "required": True, "schema": {**text, "enum": ["xlsx"]}},
+            {"name": "filters", "in": "query", "style": "form", "explode": True, **filters},
+        ],
+        "responses": {"200": workbook, **_refer_to_refusals(OF_EXPORTS)},
+    }
+
+
+def _refer_to_refusals(statuses: Iterable[int]) -> dict[str, Any]:
+    return {str(status): {"$ref": f"#/components/responses/{status}"} for status in statuses}
 
 
 def _text(endpoint: Endpoint) -> str:

@@ -21,6 +21,7 @@ from taizhang.web.ui.http import see_other
 from taizhang.web.ui.lists.filters import Filter
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, page, render_page
+from taizhang.web.ui.requests.programs import no_export_error
 from taizhang.web.ui.templating.environment import keep_day
 
 VIEW = Permission.RECORDS_VIEW
@@ -50,6 +51,8 @@ def figure_comparison(request: PageRequest) -> HttpResponse:
 @page(VIEW)
 def figure_rows(request: PageRequest, figure: str) -> HttpResponseBase:
     """List the records that a figure of the overview counts."""
+    if request.account.key:  # The rows need various permissions, which the endpoints that `figures` links to check.
+        raise no_export_error()
     source = find_sources(request.on).get(figure)
     if source is None:
         sentence = N_("There is no figure “{figure}”.")

@@ -29,6 +29,7 @@ from taizhang.web.ui import clock
 from taizhang.web.ui.formats import NOTHING, format_moment
 from taizhang.web.ui.http import UNPROCESSABLE, is_htmx, list_typed_texts, redirect_back, return_refusal, wants_json
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.requests.programs import is_from_program
 
 MOST_SUBJECTS = 3
 MOST_EVENTS = 3
@@ -47,7 +48,7 @@ def describe_unseen_changes(get_response: View) -> View:
     """
 
     def respond(request: HttpRequest) -> HttpResponseBase:
-        if request.path.startswith("/api/"):
+        if is_from_program(request):
             return get_response(request)
         refusals: list[Refused] = []
 

@@ -51,7 +51,8 @@ def find_visible_visits(request: PageRequest) -> VisitQuerySet:
         return visits
     own_plans = _select_own_plans(request)
     received_visits = within(request, Visit.objects.all(), VIEW).values("pk")
-    return visits.filter(Q(plan__in=own_plans) | Q(pk__in=received_visits) | assigned_to(request.account.person_id))
+    assigned = Q() if policy.is_tied_to_organization(request.account) else assigned_to(request.account.person_id)
+    return visits.filter(Q(plan__in=own_plans) | Q(pk__in=received_visits) | assigned)
 
 
 def _select_own_plans(request: PageRequest) -> QuerySet[Any, Any]:

@@ -75,8 +75,14 @@ def join_views(first: View, others: Mapping[str, View]) -> View:
             raise Http404
         return views[request.page_view](request)
 
-    vars(choose)["views"] = others  # For the tests that visit all routes.
+    vars(choose)["views"] = others  # For `choose_view`, and the tests that visit all routes.
     return choose
+
+
+def choose_view(request: HttpRequest, view: View) -> View:
+    """Return the view that `?view=` selects if `view` comes from `join_views`, or else `view` itself."""
+    others: Mapping[str, View] = getattr(view, "views", {})
+    return others.get(request.GET.get("view", ""), view)
 
 
 def get_view_query(request: HttpRequest) -> str:

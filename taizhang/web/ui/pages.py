@@ -61,6 +61,7 @@ from taizhang.web.ui.http import VIEWS_WITHOUT_GET, clean_input, forbidden_respo
 from taizhang.web.ui.menus import navigation
 from taizhang.web.ui.page_request import PageRequest as PageRequest  # Re-exported for the views.
 from taizhang.web.ui.periods import choose_tree_day, read_period_end
+from taizhang.web.ui.requests.programs import API_PATH, carries_key, no_export_error
 from taizhang.web.ui.requests.sign_in_redirects import redirect_to_sign_in
 from taizhang.web.ui.scope_notes import rendering
 from taizhang.web.ui.submissions.onward import lead_onward
@@ -109,7 +110,8 @@ def prepare_request(request: HttpRequest, gate: Gate) -> PageRequest:
     account = signed_in_account(request)
     if account is not None:
         ready.account = account
-        ready.by = Actor(account.person.name, moment, account.person_id, Channel.WEB, seen=read_seen(request))
+        channel, key_name = (Channel.API, account.key.name) if account.key else (Channel.WEB, "")
+        ready.by = Actor(account.person.name, moment, account.person_id, channel, key_name, read_seen(request))
     ready.on = read_day(request.GET.get("on", ""), ready.today) if request.method in READING_METHODS else ready.today
     # Only a page that merely views data may show the tree of an earlier period.
     is_reading = request.method in READING_METHODS and gate.permission is not None and _is_read_only(gate.permission)
@@ -187,6 +189,8 @@ def page[**P](
                 if not public:  # A public form, such as signing in, belongs to no item of the to-do page.
                     response = lead_onward(request, response)
             except Refused as refusal:
+                if carries_key(request):  # `KeyMiddleware` answers with problem details.
+                    raise
                 response = offer_rewording(request, refusal) or refusal_response(request, refusal)
             if not public:
                 limit_caching(request, response)
@@ -203,7 +207,7 @@ def limit_caching(request: HttpRequest, response: HttpResponseBase) -> None:
     """Set Cache-Control so that browsers revalidate the response, and never store one with personal details."""
     if getattr(request, "no_store", False):
         response.headers["Cache-Control"] = "no-store"
-    if request.path.startswith("/api/"):
+    if request.path.startswith(API_PATH):
         is_storable = getattr(request, "permission", None) not in ABOUT_PEOPLE
     else:
         is_storable = request.path in STORABLE_PATHS
@@ -395,10 +399,10 @@ def within_or_past[Rows: QuerySet[Any]](request: PageRequest, rows: Rows, permis
     if not isinstance(rows, PlacedQuerySet):
         raise TypeError("Only rows of an organisation have a past of their own.")
     scope = policy.scope(request.account, required, on=request.today)
-    if not scope:
-        return rows.none()
     reads_past = _has_own_day(rows) and _is_read_only(required)
     rows = place_rows(request, rows)
+    if not scope:
+        return rows.none()
     if scope.boundless:
         return rows
     reach = _in_scope_today(request, rows, required)
@@ -517,6 +521,8 @@ def render_page(
     request: HttpRequest, template: str, context: Mapping[str, Any] | None = None, *, block: str = "", status: int = 200
 ) -> HttpResponse:
     """Render `template`. For an htmx request, render only its `block`, if one is given."""
+    if carries_key(request):  # `KeyMiddleware` would discard the page.
+        raise no_export_error()
     with rendering(request):
         if not (block and is_htmx(request)):
             response = render(request, template, dict(context or {}), status=status)

@@ -79,6 +79,7 @@ def test_a_program_gets_the_usual_problem(display, port):
     with translation.override("en"):
         usual = problem_response(503, Refused(problem["detail"], problem["remedy"], code="api.unavailable"))
     assert (answer.headers["Content-Type"], problem) == (usual["Content-Type"], json.loads(usual.content))
+    assert json.load(ask(port, "/people/?format=xlsx", Authorization="Bearer tz_1", Accept_Language="en")) == problem
 
 
 def test_scripts_of_an_open_page_get_a_sentence(display, port):

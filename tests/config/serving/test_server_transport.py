@@ -80,12 +80,14 @@ def behind_tls(settings, db):
     settings.SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
 
 
-@pytest.mark.parametrize("address", ["/api/v1/organizations", "/api/v1/openapi.json", "/api/nowhere"])
+@pytest.mark.parametrize(
+    "address", ["/api/v1/organizations", "/api/v1/openapi.json", "/api/nowhere", "/people/?format=xlsx"]
+)
 def test_the_api_refuses_plain_http_without_a_redirect(behind_tls, address):
     answer = Client().get(address, headers={"Authorization": "Bearer tz_1", "Accept-Language": "en"})
     assert (answer.status_code, answer["Content-Type"]) == (403, "application/problem+json")
     assert (answer.json()["code"], "revoke" in answer.json()["remedy"]) == ("api.https", True)
-    assert Client().get(address, headers=BY_TLS).status_code in (200, 401, 404)
+    assert Client().get(address, headers=BY_TLS).status_code in (200, 302, 401, 404)
 
 
 @pytest.mark.parametrize(

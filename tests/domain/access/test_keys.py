@@ -9,7 +9,8 @@ from taizhang.core.actor import Channel, system_actor
 from taizhang.core.retention import clear_expired
 from taizhang.domain.access import policy
 from taizhang.domain.access.actions.accounts import close_account, reopen_account
-from taizhang.domain.access.actions.keys import KeyEntry, create_key, find_key, hash_secret, latest_expiry, revoke_key
+from taizhang.domain.access.actions.keys import KeyEntry, create_key, find_key, latest_expiry, revoke_key
+from taizhang.domain.access.key_secrets import hash_secret
 from taizhang.domain.access.models import Account, Instruction, Key
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.kernel.errors import Refused

@@ -13,10 +13,12 @@ from datetime import date
 from uuid import UUID
 
 import pytest
+from django.http import HttpResponse
 from django.test import Client
 from django.urls import reverse
 
 from taizhang.core.actions import action
+from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.assessments.models import Objection, Result, ReviewReport
@@ -30,6 +32,8 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.entries.confinement import find_excluded_people
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.modules.dues.models import Remittance
+from taizhang.web.api.openapi import offered_permissions
+from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.menus.navigation import list_pages
 from tests.everywhere.authorization import nouns
 from tests.everywhere.authorization.apps import calendar, cases, forms, registers, reports, tours
@@ -39,10 +43,13 @@ from tests.everywhere.authorization.matrix import ROWS
 from tests.everywhere.authorization.routes import enter
 from tests.everywhere.authorization.sweeps import add_query, build_address, list_reading_routes, read
 from tests.everywhere.authorization.world import DAY, MOMENT, World, clone, world
+from tests.everywhere.crawls.api.crawl import rolled_back
 from tests.support.factories import access, orgs
 from tests.support.factories import registers as register_factory
+from tests.support.response_texts import read_text
 from tests.support.scenarios.district import browser_of, seen_lately
 from tests.support.snapshots import once_built
+from tests.web.api.programs import TODAY, problem, program_of
 
 pytestmark = pytest.mark.slow
 enter()
@@ -194,6 +201,30 @@ def test_a_branchs_lists_show_nothing_of_another_branch_or_street(site):
     cast = site.world.cast
     contents = read_lists(site, cast.secretary, cast.first, "S")
     assert find_showing(contents, site.list_traces(site.branch) | site.list_traces(site.street)) == set()
+
+
+def export_with_each_permission(site: Site) -> dict[str, HttpResponse]:
+    """Ask each page for its workbook, with a district officer's key for only its permission and the first branch."""
+    cast = site.world.cast
+    routes = [route for route in list_reading_routes() if route.gate.permission and not route.name.startswith("api:")]
+    addresses = {route: add_query(build_address(site.world, route, cast.first), "format=xlsx") for route in routes}
+    responses = {}
+    for permission in sorted(policy.permissions(cast.district_officer, TODAY) & set(offered_permissions())):
+        with rolled_back():  # An account may have only a few keys.
+            program = program_of(cast.reloaded("district_officer"), permission, over=cast.first)
+            client = Client(raise_request_exception=False, headers=program.headers)
+            for route in routes:
+                if route.gate.permission is permission:
+                    responses[route.name] = client.get(addresses[route], follow=True)
+    return responses
+
+
+def test_a_key_for_one_branch_exports_nothing_of_another_and_gets_no_page(site):
+    responses = export_with_each_permission(site)
+    contents = {name: read_text(each) for name, each in responses.items() if each["Content-Type"] == XLSX_TYPE}
+    assert find_showing(contents, site.list_traces(site.branch) | site.list_traces(site.street)) - SHARED == set()
+    assert [name for name, each in responses.items() if name not in contents and problem(each)[0] >= 500] == []
+    assert {"people", "ledger:ledger", "findings:findings", "registers:entries"} <= contents.keys()
 
 
 def test_a_grant_for_a_street_alone_opens_nothing_of_its_branches_at_any_address(site):

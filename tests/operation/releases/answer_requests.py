@@ -14,7 +14,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.models import Register
 from taizhang.domain.reviews.models import Submission
-from taizhang.web.api.openapi import describe_api
+from taizhang.web.api.openapi import EXPORT_PATH, describe_api
 from tests.operation.releases.answers import Answer, Reader
 from tests.support.site_routes import addresses
 
@@ -64,7 +64,7 @@ def list_offers(export_routes: set[str]) -> dict[str, dict[str, Any]]:
     """List the address of each export and of each reading endpoint, with the type or the choices of each parameter."""
     offers: dict[str, dict[str, Any]] = {pattern: {} for pattern in _list_exports(export_routes)}
     for pattern, operations in describe_api()["paths"].items():
-        if "get" in operations:
+        if "get" in operations and pattern != EXPORT_PATH:
             parameters = [each for each in operations["get"].get("parameters", ()) if each["in"] == "query"]
             described = " ".join(sorted(map(_describe_parameter, parameters)))
             offers[pattern] = {"parameters": described} if described else {}
@@ -86,7 +86,7 @@ def find_answers(export_routes: set[str]) -> dict[str, Answer]:
     reader = Reader()
     answers = {}
     for pattern, operations in describe_api()["paths"].items():
-        if "get" in operations:
+        if "get" in operations and pattern != EXPORT_PATH:
             answers.update(_ask_endpoint(reader, pattern, operations["get"].get("parameters", ())))
     for pattern in _list_exports(export_routes):
         tries = (_find_subject(reader, user, pattern) for user in (STREET, DISTRICT, BRANCH, *OTHERS))

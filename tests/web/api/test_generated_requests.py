@@ -70,10 +70,11 @@ def _try(call: Endpoint, mode: GenerationMode, there: Everything) -> None:
     """Whatever the description allows or forbids, about what is there and what is not."""
 
     def attempt(case: Any, real: bool) -> None:
+        real = real and not (call.matched and mode is GenerationMode.NEGATIVE)  # A valid header could undo the fault.
         if real and mode is GenerationMode.POSITIVE:
             _name(case, call, there)
         headers = build_headers(call, there)
-        if case.headers is not None and not real:
+        if call.matched and not real:  # The case brings this header, or leaves it out on purpose.
             headers.pop("If-Match")
         answer = case.call(headers=headers, app=application)
         unread = answer.status_code == 413  # too large to be looked at, whatever else is wrong with it

@@ -2,10 +2,9 @@
 
 from collections import Counter
 
-import jsonschema_rs
 import pytest
-import schemathesis
 from ninja import Schema
+from openapi_spec_validator import validate
 
 from taizhang.web.api.openapi import describe_api
 from taizhang.web.api.routes import ENDPOINTS
@@ -17,9 +16,7 @@ pytestmark = pytest.mark.slow
 def test_the_description_is_valid():
     whole = describe_api()
     assert whole["openapi"] == "3.1.0"
-    schemathesis.openapi.from_dict(whole).validate()
-    for schema in whole["components"]["schemas"].values():
-        jsonschema_rs.meta.validate({"$schema": "https://json-schema.org/draft/2020-12/schema", **schema})
+    validate(whole)
 
 
 def test_no_two_schemas_share_a_name():
@@ -38,7 +35,7 @@ def test_no_two_schemas_share_a_name():
 
 def test_every_call_is_described_with_all_its_answers():
     operations = {one["operationId"]: one for path in describe_api()["paths"].values() for one in path.values()}
-    assert operations.keys() == {call.name for call in ENDPOINTS}
+    assert operations.keys() == {"export", *(call.name for call in ENDPOINTS)}
     for call in ENDPOINTS:
         described = operations[call.name]
         statuses = set(described["responses"])
@@ -46,6 +43,10 @@ def test_every_call_is_described_with_all_its_answers():
         assert ("304" in statuses) == call.reads
         assert ({"409", "411", "413", "415"} <= statuses) == (not call.reads)
         assert ({"412", "428"} <= statuses) == call.matched
+        headers = [(each["name"], each["required"]) for each in described["parameters"] if each["in"] == "header"]
+        assert headers == ([("If-Match", True)] if call.matched else [])
+        if call.media != "application/json":
+            assert described["requestBody"]["content"][call.media]["schema"] == {"type": "string", "format": "binary"}
         assert described["summary"].endswith((".", "!"))
         if call.permission:
             assert call.permission.value in described["description"]

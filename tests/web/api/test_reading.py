@@ -199,7 +199,9 @@ def test_a_key_opens_no_more_than_it_names(program, cast):
     assert narrow.get("duties").status_code == 200
     for where in ("organizations", "people", "activities", "points/entries", "packs"):
         assert problem(narrow.get(where)) == (403, "api.scope")
-    assert narrow.get("me").json()["permissions"] == ["duties.view"]
+    assert "people.view" in narrow.get("people").json()["detail"]
+    me = narrow.get("me").json()
+    assert (me["permissions"], [each["code"] for each in me["organizations"]]) == (["duties.view"], ["HJ1"])
     own = narrow.get(f"people/{cast.secretary.person_id}")
     assert problem(own) == (403, "api.scope")
 
@@ -207,6 +209,7 @@ def test_a_key_opens_no_more_than_it_names(program, cast):
 def test_a_key_for_one_organisation_opens_nothing_beside_it(program, cast):
     officer = program("street_officer", Permission.ORGS_VIEW, Permission.PEOPLE_VIEW, over=cast.second)
     assert codes(officer.get("organizations")) == ["HJ2"]
+    assert [each["code"] for each in officer.get("me").json()["organizations"]] == ["HJ2"]
     assert problem(officer.get("organizations/HJ1")) == (404, "orgs.unknown")
     assert {each["organization"]["code"] for each in officer.get("people").json()["items"]} == {"HJ2"}
 

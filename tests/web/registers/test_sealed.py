@@ -37,6 +37,7 @@ from taizhang.kernel.periods import Period
 from taizhang.web.api.keys.forms import KeyForm
 from tests.support.factories.orgs import DAY, FOUNDED, SEED
 from tests.support.factories.registers import entry, register
+from tests.support.response_texts import read_text
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
@@ -170,6 +171,15 @@ def test_a_key_opens_a_sealed_register_with_the_right_that_is_offered_for_it(tow
     program = program_of(officer, Permission.REGISTERS_VIEW, Permission.PEOPLE_REVEAL, over=town.first)
     assert [each["name"] for each in program.get("registers/hardship/entries").json()["items"]] == [OURS]
     assert AuditEntry.objects.get(verb=LOOK).details["key"] == "汇总程序"
+    export = f"{LIST}?format=xlsx"
+    refused = program_of(officer, Permission.REGISTERS_VIEW).get(export)
+    assert (refused.status_code, "people.reveal" in refused.json()["remedy"]) == (403, True)
+    reader = program_of(
+        town.reloaded("street_officer"), Permission.REGISTERS_VIEW, Permission.PEOPLE_REVEAL, over=town.first
+    )
+    assert OURS in read_text(reader.get(export))
+    look = AuditEntry.objects.get(verb=LOOK, actor_id=town.street_officer.person_id)
+    assert (look.subject_id, look.channel, look.details["key"]) == (entries[0].pk, "api", "汇总程序")
     choices = dict(KeyForm(None, officer, DAY).fields["permissions"].choices)
     assert "caution" in str(choices["people.reveal"])
 

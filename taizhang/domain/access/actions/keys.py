@@ -1,7 +1,5 @@
 """Create, find and revoke API keys, and remember the idempotency keys of their requests."""
 
-import hashlib
-import secrets
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -14,6 +12,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.cache_states import select_states
 from taizhang.core.database.bulk import insert_many
 from taizhang.domain.access import policy
+from taizhang.domain.access.key_secrets import create_secret, hash_secret
 from taizhang.domain.access.models import LONGEST_LIFE, Account, Instruction, Key
 from taizhang.domain.access.policy import require_permission
 from taizhang.domain.access.roles import Permission
@@ -21,7 +20,6 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 
-PREFIX = "tz_"
 MOST_KEYS = 20  # The most valid keys that an account may have at the same time.
 LONGEST_NAME = 60
 
@@ -54,7 +52,7 @@ def create_key(*, account: Account, entry: KeyEntry, by: Actor) -> CreatedKey:
     _refuse_days(entry.expires_on, by.on)
     _refuse_permissions(account, entry, by.on)
     _refuse_many(account, by.on)
-    secret = PREFIX + secrets.token_urlsafe(32)
+    secret = create_secret()
     key = Key.objects.create(
         id=uuid7(),
         account=account,
@@ -109,11 +107,6 @@ def find_key(secret: str, *, on: date) -> Key | None:
     if key.opens(on) and key.account.is_active and key.last_used_on != on:
         Key.objects.filter(pk=key.pk).update(last_used_on=on)
     return key
-
-
-def hash_secret(secret: str) -> str:
-    """Hash a secret for storage; 256 random bits need neither salt nor a slow hash."""
-    return hashlib.sha256(secret.encode("utf-8", "replace")).hexdigest()
 
 
 def latest_expiry(made_at: datetime | date) -> date:

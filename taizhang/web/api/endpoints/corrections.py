@@ -3,13 +3,14 @@
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
+from typing import Annotated, Any
 from uuid import UUID
 
 from django.db.models import F
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.records.actions.corrections import (
     accept_correction,
@@ -28,7 +29,7 @@ from taizhang.web.api.endpoints.submissions import ApprovalSent
 from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.record_changes import RecordChangeSent
 from taizhang.web.api.responses import Created, Page, api_address, paginate
-from taizhang.web.api.schemas import Because, Reason, Sent
+from taizhang.web.api.schemas import Because, Limit, Sent, Word
 from taizhang.web.records.corrections import DifferenceDetail, describe_differences
 from taizhang.web.records.lookups import find_corrections, find_record, record_not_found
 from taizhang.web.ui.lists.filters import Filter, condition
@@ -50,11 +51,9 @@ class Corrections(Filter):
 class ActivityCorrectionSent(RecordChangeSent):
     """A request to correct a gathering, with the fields that are to change. `id` identifies the request."""
 
-    because: Reason = Field(
+    because: Annotated[Word, Limit(GENERAL_REASON.max_length)] = Field(
         "",
-        description=(
-            "The reason, in at most 200 characters. Required unless the request only fills blanks or adds files."
-        ),
+        description="The reason. Required unless the request only fills blanks or adds files.",
     )
 
 

@@ -4,11 +4,13 @@ from datetime import date
 from typing import Any
 
 from ninja import Schema
-from pydantic import RootModel
+from pydantic import Field, RootModel
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.models import Placement
 from taizhang.web.api.endpoint import get
+from taizhang.web.api.schemas import OrganizationRef, organization_ref
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -27,14 +29,19 @@ class Me(Schema):
     today: date
     key: Key | None
     permissions: list[str]
+    organizations: list[OrganizationRef] = Field(
+        description="The organisations at which the caller's permissions begin, in the order of the tree"
+    )
 
 
 @get("me", "me", None, Me)
 def me(request: PageRequest) -> Me:
-    """Return the caller, the key in use, and what it permits today."""
+    """Return the caller, the key in use, and what it permits today in which organisations."""
     account = request.account
     key = request.account.key
-    permissions = [permission.value for permission in Permission if policy.scope(account, permission, on=request.today)]
+    scopes = {permission: policy.scope(account, permission, on=request.today) for permission in Permission}
+    paths = {part.path for scope in scopes.values() for part in scope.paths}
+    places = Placement.objects.on(request.today).filter(path__in=paths).order_by("path")
     return Me(
         name=account.person.name,
         today=request.today,
@@ -45,7 +52,8 @@ def me(request: PageRequest) -> Me:
         )
         if key
         else None,
-        permissions=permissions,
+        permissions=[permission.value for permission, scope in scopes.items() if scope],
+        organizations=[organization_ref(code, name) for code, name in places.values_list("organization__code", "name")],
     )
 
 

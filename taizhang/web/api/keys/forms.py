@@ -37,4 +37,6 @@ class KeyForm(forms.Form):
 
         super().__init__(data, initial={"expires_on": today + DEFAULT_LIFETIME})
         permissions = [permission for permission in offered_permissions() if policy.may(account, permission, on=today)]
-        self.fields["permissions"].choices = [(permission.value, KEY_LABELS[permission]) for permission in permissions]  # type: ignore[attr-defined]
+        # The API's description and its refusals name a permission by its code.
+        choices = [(permission.value, f"{permission.value} · {KEY_LABELS[permission]}") for permission in permissions]
+        self.fields["permissions"].choices = choices  # type: ignore[attr-defined]

@@ -52,7 +52,8 @@ def find_concerns(reader: PageRequest, names: Iterable[str]) -> frozenset[str]:
     """Return the concerns among `names` that are true for the user today. Cached results need no query."""
     load_extensions()
     tables = {name: CONCERNS[name].tables for name in sorted(names)}
-    key = "concerns", reader.account.pk, policy.held(reader.account, reader.today), reader.today
+    account = reader.account
+    key = "concerns", account.pk, account.key and account.key.pk, policy.held(account, reader.today), reader.today
     answers = cached_parts(key, tables, lambda missing: _read(reader, missing))
     return frozenset(name for name, holds in answers.items() if holds)
 

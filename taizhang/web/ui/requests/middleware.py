@@ -17,12 +17,12 @@ from django.utils.translation import gettext, ngettext
 from taizhang.web.ui.anonymous_paths import ANONYMOUS_PATHS
 from taizhang.web.ui.http import is_htmx
 from taizhang.web.ui.pages import signed_in_account
+from taizhang.web.ui.requests.programs import is_from_program
 from taizhang.web.ui.requests.sign_in_redirects import redirect_to_sign_in
 
 # The session keys for the times of the last activity and of signing in.
 SEEN = "seen"
 STARTED = "started"
-MACHINES = "/api/"  # API clients get their own response when they are not signed in.
 WALL = "wall"  # The wall screen refreshes itself and shows no personal data, so it may run unattended.
 WALL_SECONDS = 24 * 3600  # How long the wall screen may keep refreshing after the session has otherwise ended.
 REFRESHED = "refreshed"  # The session key for the time of the wall screen's last refresh.
@@ -53,7 +53,7 @@ def sign_out_idle(get_response: Callable[[HttpRequest], HttpResponse]) -> Callab
             return response
         if reason:
             logout(request)
-            if request.path.startswith(MACHINES):
+            if is_from_program(request):  # The API has its own response for callers who are not signed in.
                 return get_response(request)
             messages.info(request, reason)
             return redirect_to_sign_in(request)
