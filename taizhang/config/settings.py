@@ -69,6 +69,7 @@ MIDDLEWARE = [
     "taizhang.config.requests.compression.CompressionMiddleware",
     "django.middleware.http.ConditionalGetMiddleware",
     "taizhang.web.ui.requests.browsers.vary_on_browser",
+    "taizhang.web.ui.requests.downloads.announce_downloads",
     "django.middleware.locale.LocaleMiddleware",
     # This precedes all that can answer with a page or a redirect, and all that reads the session.
     "taizhang.web.api.exports.KeyMiddleware",

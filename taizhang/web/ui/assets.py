@@ -170,7 +170,6 @@ SCRIPT_MODULES = {
     "[data-days-from]": "js/records/due-days.js",
     "[data-current-column]": "js/duties/current-column.js",
     "[data-copy]": "js/kit/copy.js",
-    "[data-export]": "js/kit/lists/export.js",
     "[data-calendar]": "js/records/calendar-keys.js",
     "[data-exam-code]": "exams/exam-code.js",
     "[data-exam-clock]": "exams/exam-clock.js",
@@ -181,6 +180,7 @@ SCRIPT_MODULES = {
     "[data-ballot-code]": "js/ballots/ballot-code.js",
     "[data-ballot-limit]": "js/ballots/ballot-limit.js",
     "[data-tree]": "js/orgs/tree.js",
+    "[data-download]": "js/kit/download-waiting.js",
     "[data-download-hint] ~ main [data-download]": "js/kit/download-hint.js",
 }
 HTMX_CONFIG = {

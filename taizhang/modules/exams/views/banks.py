@@ -25,7 +25,7 @@ from taizhang.modules.exams.supplied import find_outdated
 from taizhang.modules.exams.views.imports import offer_upload
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.http import see_other, show_message
-from taizhang.web.ui.lists.exports import mark_download, workbook_response
+from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
@@ -94,8 +94,7 @@ def bank_page(request: PageRequest, key: UUID) -> HttpResponseBase:
     listing = build_question_listing(bank.name, request.today)
     if request.GET.get("format") == "xlsx":
         questions = list(Selection.of(request.GET).narrow(listing.narrow(rows, chosen)))
-        response = workbook_response(build_exchange_table(questions), questions, bank.name)
-        return mark_download(response, request.GET.get("mark", ""))
+        return workbook_response(build_exchange_table(questions), questions, bank.name)
     chapters = bank.questions.exclude(chapter="").order_by("chapter").values_list("chapter", "chapter").distinct()
     doubtful = bank.questions.usable(request.today).filter(model_written=True, checked_by_name="").count()
     context = {"bank": bank, "doubtful": doubtful, "chosen": chosen, "is_empty": not bank.questions.exists()}

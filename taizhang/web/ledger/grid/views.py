@@ -17,7 +17,7 @@ from taizhang.web.ledger.grid.summary import summarize
 from taizhang.web.ledger.head import GRID, LedgerHeader
 from taizhang.web.ledger.results import list_results
 from taizhang.web.ui.formats import format_period
-from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
+from taizhang.web.ui.lists.exports import print_response, workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import FILE_FORMATS
 from taizhang.web.ui.locked_periods import show_as_locked
@@ -39,8 +39,7 @@ def render_grid(request: PageRequest, head: LedgerHeader) -> HttpResponseBase:
     title = f"{grid.title} · {format_period(grid.period)}"
     name = f"{grid.place.short_name} · {title}" if grid.place else title
     if output == "xlsx":
-        response = workbook_response(_build_table(grid), grid.rows, name, Origin(name, request.path))
-        return mark_download(response, request.GET.get("mark", ""))
+        return workbook_response(_build_table(grid), grid.rows, name, Origin(name, request.path))
     if output == "print":
         legend = "　".join(f"{SIGNS[mark]} {MEANINGS[mark]}" for mark in SIGNS)
         return print_response(request, _build_table(grid), grid.rows, name, (), legend)

@@ -36,7 +36,7 @@ from taizhang.domain.preferences.models import SavedFilter, build_list_url
 from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.ui.lists.chips import Chip, ChipLink, expand_chips, link_chips, select_by_chips
 from taizhang.web.ui.lists.export_names import find_export_names
-from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
+from taizhang.web.ui.lists.exports import print_response, workbook_response
 from taizhang.web.ui.lists.filter_bar import is_short_list
 from taizhang.web.ui.lists.filters import Filter, Options, Selection
 from taizhang.web.ui.lists.layout import Layout
@@ -336,10 +336,9 @@ def _workbook(request: PageRequest, listing: Listing, asked: Filter, rows: Query
     table = listing.table.chosen(asked.columns, file=True)
     chosen = Selection.of(request.GET).narrow(rows)
     origin = Origin(str(listing.name), request.path, listing.taken_by)
-    response = workbook_response(
+    return workbook_response(
         table, chosen, listing.file or str(listing.name), origin, find_export_names(request), get_lock_note(request)
     )
-    return mark_download(response, request.GET.get("mark", ""))
 
 
 def _tools(

@@ -46,7 +46,6 @@ from taizhang.web.orgs.acts import offer_call, select_contact
 from taizhang.web.reminders.lists import MOST_LISTED, number_lines
 from taizhang.web.reminders.offices import FOLLOWED_BY, name_office, select_below
 from taizhang.web.ui.http import return_refusal, see_other, show_message
-from taizhang.web.ui.lists.exports import mark_download
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
@@ -208,8 +207,7 @@ def _download(request: PageRequest, returns: Returns, *, is_archive: bool) -> Ht
     request.no_store = True
     because = request.POST.get("because", "").strip() or None
     name, content, _notes = write_returns(returns=returns, is_archive=is_archive, because=because, by=request.by)
-    response = FileResponse(BytesIO(content), as_attachment=True, filename=name, content_type=find_media_type(name))
-    return mark_download(response, request.GET.get("mark", ""))
+    return FileResponse(BytesIO(content), as_attachment=True, filename=name, content_type=find_media_type(name))
 
 
 def _reaches(request: PageRequest, permission: Permission, form: Any) -> bool:
