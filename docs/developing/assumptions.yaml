@@ -283,6 +283,17 @@ Workbooks that are written:
   tests:
     - test_my_workbook_tells_the_time_of_the_place
     - test_a_text_that_begins_like_a_formula_stays_text_and_shows_no_apostrophe
+Rows of exports:
+  assumption: >-
+    XlsxWriter names its sheets xl/worksheets/sheet1.xml and so on; days count from 1899-12-31 and include a 29 February
+    1900; openpyxl in read-only mode fills short rows only up to a sheet's `dimension`
+  source: XlsxWriter, workbook.py, worksheet.py and utility.py; openpyxl, worksheet/_read_only.py
+  code:
+    - taizhang/kernel/file_formats/sheet_rows.py
+    - taizhang/core/files/workbooks.py
+  tests:
+    - test_rows_get_the_cells_and_styles_that_single_cells_get
+    - test_rows_continue_on_a_further_sheet_and_the_note_follows_them
 Forms that are filled:
   assumption: >-
     openpyxl drops shapes and extensions when it saves a workbook, so the XML is edited in place; fullCalcOnLoad makes

@@ -47,6 +47,7 @@ UNPACKERS = {
         "modules/filling/files/workbooks/package.py",  # writes
         "domain/imports/files/storage.py",  # writes
         "kernel/file_formats/zip_streams.py",  # writes
+        "kernel/file_formats/sheet_rows.py",  # writes
         *(f"domain/archives/{name}.py" for name in ("storage", "packing")),  # write
         "domain/archives/verification.py",  # only a command reads the operator's own file, of any size, as a stream
         "domain/reports/typesetting/word_styles.py",  # what was typeset here

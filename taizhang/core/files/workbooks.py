@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import Enum
-from typing import IO, Any
+from math import isfinite
+from typing import IO, Any, NamedTuple
 from weakref import finalize
 
 from django.utils import timezone
@@ -14,6 +15,7 @@ from django.utils import timezone
 from taizhang.core.personal_numbers.masking import mask_for_reader
 from taizhang.core.time_limits import extend_time_limit
 from taizhang.kernel.file_formats.origins import Origin
+from taizhang.kernel.file_formats.sheet_rows import Cell
 from taizhang.kernel.system.memory_files import create_memory_folder
 from taizhang.kernel.tables.cells import Percent, ShownMonth
 from taizhang.kernel.tables.values import KnownDay
@@ -35,6 +37,18 @@ OPTIONS = {
 }
 MOST_PLACES = 6  # The most decimal places that are shown. A number with more gets Excel's General format.
 LONGEST_TEXT = 255  # The most characters that every version of Excel shows in a cell formatted as text.
+DAY = timedelta(days=1)
+DAY_ZERO = datetime(1899, 12, 31)
+FALSE_LEAP_DAY = 60  # Spreadsheets count a 29 February 1900.
+
+
+class CellStyle(NamedTuple):
+    """The look of a cell. `mask` is its Excel number format, and a `quoted` cell stays text when it is edited."""
+
+    mask: str
+    wrap: bool = False
+    quoted: bool = False
+    marked: bool = False
 
 
 class MarkedText(str):
@@ -80,79 +94,93 @@ def to_cell_text(text: str) -> str:
     return f"'{text}" if ESCAPED.match(text) else text
 
 
-class CellWriter:
-    """A writer for the cells of one workbook, which stores numbers and dates natively and all else as text.
+def to_cell(value: Any, kind: str = "") -> Cell[CellStyle] | None:
+    """Return the content and style of the cell for `value`, or None for no cell.
 
-    So an 18-digit identity number keeps all its digits.
+    Numbers and dates are stored natively and all else as text, so an 18-digit identity number keeps all its digits.
+    `kind` is "text", "percent", "money" or "".
     """
+    if isinstance(value, str):
+        return _to_text_cell(value) if value else None
+    if value is None or value == "":
+        return None
+    if isinstance(value, KnownDay) and not value.month_only:
+        value = value.day
+    if isinstance(value, Formatted):
+        return _to_formatted_cell(value)
+    if kind == "text" or isinstance(value, bool | ShownMonth):
+        return _to_text_cell(value)
+    if isinstance(value, date):
+        return _to_day_cell(value)
+    if isinstance(value, int | float | Decimal):
+        kind = "percent" if isinstance(value, Percent) else kind
+        return _to_number_cell(value, FORMATS.get(kind) or choose_number_format(value, kind))
+    return _to_text_cell(value)
+
+
+def _to_formatted_cell(cell: Formatted) -> Cell[CellStyle]:
+    if isinstance(cell.value, datetime):
+        return _count_days(cell.value), CellStyle(cell.mask)
+    if isinstance(cell.value, timedelta):
+        return cell.value / DAY, CellStyle(cell.mask)
+    return _to_number_cell(cell.value, cell.mask)
+
+
+def _to_day_cell(value: date) -> Cell[CellStyle]:
+    """Return the cell of a date, or of a datetime in local time, because a workbook has no time zones."""
+    if not isinstance(value, datetime):
+        moment = datetime(value.year, value.month, value.day)
+        kind = "day"
+    elif timezone.is_aware(value):
+        moment = value.astimezone(timezone.get_default_timezone()).replace(tzinfo=None)
+        kind = "moment"
+    else:
+        moment = value
+        kind = "moment" if value.time() != time() else "day"
+    return _count_days(moment), CellStyle(FORMATS[kind])
+
+
+def _count_days(moment: datetime) -> float:
+    """Return the number as which a spreadsheet stores a local time."""
+    elapsed = moment - DAY_ZERO
+    days = elapsed.days + (elapsed.seconds + elapsed.microseconds / 1e6) / DAY.total_seconds()
+    return days + 1 if days >= FALSE_LEAP_DAY else days
+
+
+def _to_number_cell(value: int | float | Decimal, mask: str) -> Cell[CellStyle]:
+    is_storable = isfinite(value) if isinstance(value, float) else to_sheet_digits(value) == value
+    return (float(value), CellStyle(mask)) if is_storable else _to_text_cell(f"{value:f}")
+
+
+def _to_text_cell(value: Any) -> Cell[CellStyle]:
+    text = _as_text(value)
+    mask = FORMATS["text"] if len(text) <= LONGEST_TEXT else "General"
+    text = to_cell_text(text)
+    return text, CellStyle(mask, "\n" in text, bool(FORMULA.match(text)), isinstance(value, MarkedText))
+
+
+class CellWriter:
+    """A writer of single cells into the sheets of one XlsxWriter workbook."""
 
     def __init__(self, book: Any) -> None:
         self._book = book
-        self._styles: dict[tuple[str, bool, bool, bool], Any] = {}
+        self._formats: dict[CellStyle, Any] = {}
 
-    def style(self, mask: str, *, wrap: bool = False, quoted: bool = False, marked: bool = False) -> Any:
-        """Return the cached cell format with the number format `mask`. A `quoted` cell stays text when it is edited."""
-        key = (mask, wrap, quoted, marked)
-        if key not in self._styles:
-            wrapping = {"text_wrap": True, "valign": "top"} if wrap else {}
-            colour = {"bg_color": MARK} if marked else {}
-            self._styles[key] = self._book.add_format({"num_format": mask, "quote_prefix": quoted} | wrapping | colour)
-        return self._styles[key]
+    def get_format(self, style: CellStyle) -> Any:
+        """Return the workbook's cell format for `style`."""
+        if style not in self._formats:
+            wrapping = {"text_wrap": True, "valign": "top"} if style.wrap else {}
+            colour = {"bg_color": MARK} if style.marked else {}
+            properties = {"num_format": style.mask, "quote_prefix": style.quoted}
+            self._formats[style] = self._book.add_format(properties | wrapping | colour)
+        return self._formats[style]
 
     def write(self, sheet: Any, place: tuple[int, int], value: Any, kind: str = "") -> None:
-        """Write `value` to the cell at `place` (row, column). `kind` is "text", "percent", "money" or ""."""
-        if value is None or value == "":
-            return
-        if isinstance(value, KnownDay) and not value.month_only:
-            value = value.day
-        if isinstance(value, Formatted):
-            self._write_formatted(sheet, place, value)
-        elif kind == "text" or isinstance(value, bool | ShownMonth):
-            self._write_text(sheet, place, _as_text(value))
-        elif isinstance(value, date):
-            self._write_day(sheet, place, value)
-        elif isinstance(value, int | float | Decimal):
-            self._write_number(sheet, place, value, "percent" if isinstance(value, Percent) else kind)
-        else:
-            self._write_text(sheet, place, _as_text(value))
-
-    def _write_formatted(self, sheet: Any, position: tuple[int, int], cell: Formatted) -> None:
-        if isinstance(cell.value, datetime):
-            sheet.write_datetime(*position, cell.value, self.style(cell.mask))
-        elif isinstance(cell.value, timedelta):
-            sheet.write_number(*position, cell.value / timedelta(days=1), self.style(cell.mask))
-        else:
-            self._write_number(sheet, position, cell.value, "", cell.mask)
-
-    def _write_day(self, sheet: Any, position: tuple[int, int], value: date) -> None:
-        """Write a date, or a datetime in local time, because a workbook has no time zones."""
-        if not isinstance(value, datetime):
-            moment = datetime(value.year, value.month, value.day)
-            kind = "day"
-        elif timezone.is_aware(value):
-            moment = timezone.localtime(value).replace(tzinfo=None)
-            kind = "moment"
-        else:
-            moment = value
-            kind = "moment" if value.time() != time() else "day"
-        sheet.write_datetime(*position, moment, self.style(FORMATS[kind]))
-
-    def _write_number(
-        self, sheet: Any, position: tuple[int, int], value: int | float | Decimal, kind: str, mask: str = ""
-    ) -> None:
-        if isinstance(value, Decimal | int) and to_sheet_digits(value) != value:
-            self._write_text(sheet, position, f"{value:f}")  # The number has more digits than Excel keeps.
-        else:
-            sheet.write_number(
-                *position, float(value), self.style(mask or FORMATS.get(kind) or choose_number_format(value, kind))
-            )
-
-    def _write_text(self, sheet: Any, position: tuple[int, int], text: str) -> None:
-        mask = FORMATS["text"] if len(text) <= LONGEST_TEXT else "General"
-        is_marked = isinstance(text, MarkedText)
-        text = to_cell_text(text)
-        style = self.style(mask, wrap="\n" in text, quoted=bool(FORMULA.match(text)), marked=is_marked)
-        sheet.write_string(*position, text, style)
+        """Write `value` to the cell at `place` (row, column), as `to_cell` decides."""
+        if cell := to_cell(value, kind):
+            content, style = cell
+            write = sheet.write_string if isinstance(content, str) else sheet.write_number
+            write(*place, content, self.get_format(style))
 
 
 def to_sheet_digits(number: Decimal | int) -> Decimal:
@@ -181,4 +209,4 @@ def _as_text(value: Any) -> str:
         return f"{value:%Y-%m}"
     if isinstance(value, Enum):
         return str(getattr(value, "label", value.value))
-    return value if isinstance(value, MarkedText) else str(value)
+    return str(value)

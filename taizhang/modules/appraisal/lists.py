@@ -32,6 +32,7 @@ TALKS = Listing(
         ),
         order=("sort_key", "id"),
         phone=("last_talk_on", "organization"),
+        fields=("person.name", "org_short", "last_talk_on", "has_talked"),
     ),
     "appraisal/talks.html",
     chips=("state",),

@@ -21,6 +21,14 @@ from taizhang.domain.records.models import Activity
 from taizhang.web.duties.labels import REJECTED, describe_awaited, describe_explanation, describe_submission
 from taizhang.web.duties.lists import ANY, JUDGED, LATE
 
+# What the name, the state and the record of a duty are read from, after `with_state`.
+DUTY_FIELDS = (
+    *("pk", "org_name", "institution", "occurrence", "title", "source_id"),
+    *("standard_id", "standard.name_zh", "standard.name_en"),
+    *("starts_on", "warn_on", "due_on", "grace_until", "correct_by"),
+    *("outcome", "judgement", "explained", "awaited", "last"),
+    *("record_id", "record_title", "met_by", "held_on", "learnt_at"),
+)
 OUTCOME_STATES = (*MET_OUTCOMES, *JUDGED)
 STATE_NAMES = {
     "": _("All"),

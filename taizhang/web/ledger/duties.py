@@ -47,7 +47,7 @@ from taizhang.web.duties.lists import (
 )
 from taizhang.web.duties.next_step import choose_badge
 from taizhang.web.duties.reminders import REMINDED_STATES, describe_owed_duties
-from taizhang.web.duties.states import describe_record, find_record_id, with_state
+from taizhang.web.duties.states import DUTY_FIELDS, describe_record, find_record_id, with_state
 from taizhang.web.ledger.head import VIEW, LedgerHeader
 from taizhang.web.reminders.lists import MOST_LISTED, ReminderList, build_reminder_list, may_remind, with_contacts
 from taizhang.web.ui.formats import format_period
@@ -75,7 +75,10 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     reminds = is_behind and place is not None and may_remind(request, place.kind, request.on)
     is_export = request.GET.get("format") in FILE_FORMATS
     is_grouped = reminds and not (chosen.sort or chosen.columns) and not is_export
+    has_contacts = reminds or "secretary" in chosen.columns
     table = _build_table(request, rules, reminds)
+    if has_contacts:
+        table = replace(table, fields=(*table.fields, "secretary"))
     if is_grouped:
         table = replace(table, order=("org_path", *table.order))
     listing = _build_listing(head, table, chosen, path, is_export=is_export)
@@ -96,7 +99,7 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     rows = prepare(select_rows, request, chosen, path).select_related(*STATE_RELATIONS)
     if reminds:
         context |= {"list_behind": partial(_list_behind, request, chosen, path), "is_grouped": is_grouped}
-    if reminds or "secretary" in chosen.columns:
+    if has_contacts:
         rows = rows.then(with_contacts, request.on)
     return render_list(request, listing, chosen, rows, options=list_options(request, head, chosen), context=context)
 
@@ -196,6 +199,7 @@ def _build_table(request: PageRequest, rules: PackFile | None, reminds: bool) ->
         ),
         order=("due_on", "institution", "id"),
         phone=("name", "due_on"),
+        fields=(*DUTY_FIELDS, "closes_on"),
     )
 
 

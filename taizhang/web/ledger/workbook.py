@@ -11,7 +11,7 @@ from taizhang.core.dimensions import EITHER
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import full_duty_name
 from taizhang.web.duties.lists import DECIDED, DECISION, MONTH, DutyFilter, find_chosen_path
-from taizhang.web.duties.states import STATE_CONDITIONS, describe_record, name_state
+from taizhang.web.duties.states import DUTY_FIELDS, STATE_CONDITIONS, describe_record, name_state
 from taizhang.web.ledger.duties import list_options, select_rows
 from taizhang.web.ledger.head import LedgerHeader
 from taizhang.web.ui.formats import format_period
@@ -82,4 +82,5 @@ def _build_file_table(on: date) -> Table:
             Column("learnt_at", _("Time of approval"), by=("learnt_at",)),
         ),
         order=("-due_on", "-institution", "-id"),
+        fields=DUTY_FIELDS,
     )

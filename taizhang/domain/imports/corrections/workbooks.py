@@ -8,7 +8,7 @@ from typing import IO, Any
 
 from django.utils.translation import gettext
 
-from taizhang.core.files.workbooks import FORMATS, CellWriter, create_workbook, to_cell_text
+from taizhang.core.files.workbooks import FORMATS, CellStyle, CellWriter, create_workbook, to_cell_text
 from taizhang.core.personal_numbers.masking import mask_for
 from taizhang.domain.imports.files import storage
 from taizhang.domain.imports.files.sheets import load_files
@@ -89,7 +89,7 @@ def write_sheets(file: IO[bytes], sheets: Sequence[Sheet], origin: Origin | None
     cells = CellWriter(workbook)
     red = workbook.add_format({"font_color": "#B00020"})
     for sheet in sheets:
-        worksheet = _add_worksheet(workbook, sheet, cells.style(FORMATS["text"]))
+        worksheet = _add_worksheet(workbook, sheet, cells.get_format(CellStyle(FORMATS["text"])))
         fault_column = _find_fault_column(sheet) if origin else None
         _write_rows(cells, worksheet, sheet, fault_column, red)
     workbook.close()
@@ -159,9 +159,9 @@ def _write_cell(cells: CellWriter, sheet: Any, place: tuple[int, int], cell: Any
     """Write a cell so that it reads back the same, keeping its number format, text as text, and formula errors."""
     code = vars(cell).get("code") if isinstance(cell, Formatted) and not cell.text else None
     if code and isinstance(cell, float):
-        sheet.write_number(*place, cell, cells.style(code))
+        sheet.write_number(*place, cell, cells.get_format(CellStyle(code)))
     elif code and isinstance(cell, date | time | timedelta):
-        sheet.write_datetime(*place, cell, cells.style(code))
+        sheet.write_datetime(*place, cell, cells.get_format(CellStyle(code)))
     else:
         is_text = isinstance(cell, str | bool | CellError) and not isinstance(cell, Formatted)
         cells.write(sheet, place, shown_text(cell) if is_text else cell)

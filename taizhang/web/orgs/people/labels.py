@@ -85,10 +85,7 @@ def list_with_details(person: Person, others: Mapping[str, tuple[str, Any]]) -> 
 
 def format_posts(kinds: list[str]) -> str:
     """Join the labels of the post `kinds` into one text, with the committee posts first."""
-    order = list(PostKind)
-    return "、".join(
-        str(PostKind(kind).label) for kind in sorted(set(kinds), key=lambda kind: order.index(PostKind(kind)))
-    )
+    return "、".join(str(kind.label) for kind in PostKind if kind in kinds) if kinds else ""
 
 
 def list_status_marks(row: Any) -> str:
@@ -98,4 +95,4 @@ def list_status_marks(row: Any) -> str:
         marks.append(str(_("Floating")))
     if row.is_lost:
         marks.append(str(_("Contact lost")))
-    return gettext(", ").join(marks)
+    return gettext(", ").join(marks) if marks else ""

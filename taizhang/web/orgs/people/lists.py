@@ -178,10 +178,12 @@ def _render_register(request: PageRequest) -> HttpResponseBase:
 
 def build_person_table(on: date, by_name: str = NAME) -> Table:
     """Build the table of the list of people as of `on`, sorted by the field `by_name`."""
+    sexes = {sex: str(label) for sex, label in SEX_LABELS.items()}  # Translated once for all rows.
+    standings = {standing: str(label) for standing, label in STANDING_LABELS.items()}
     return Table(
         (
             Column("name", _("Name of the member"), "person.name", by=(by_name,)),
-            Column("sex", _("Sex"), lambda row: SEX_LABELS.get(row.person.sex, "")),
+            Column("sex", _("Sex"), lambda row: sexes.get(row.person.sex, "")),
             Column(
                 "age",
                 _("Age"),
@@ -189,7 +191,7 @@ def build_person_table(on: date, by_name: str = NAME) -> Table:
                 align="end",
                 by=("-person__born_on",),
             ),
-            Column("standing", _("Standing"), lambda row: STANDING_LABELS.get(row.standing, ""), by=("standing",)),
+            Column("standing", _("Standing"), lambda row: standings.get(row.standing, ""), by=("standing",)),
             Column("organization", _("Organisation"), "org_name", by=("org_path",)),
             Column("posts", _("Posts"), lambda row: format_posts(row.post_kinds)),
             Column("joined_on", _("Joined on"), "person.joined", by=("person__joined_on",)),
@@ -199,6 +201,11 @@ def build_person_table(on: date, by_name: str = NAME) -> Table:
         ),
         order=(by_name, "person_id"),
         phone=("organization", "posts"),
+        fields=(
+            *("person.name", "person.sex", "person.born_on", "person.joined_on", "person.joined_month_only"),
+            *("person.id_masked", "person.phone_masked", "is_reached"),
+            *("standing", "org_name", "post_kinds", "ground", "is_floating", "is_lost"),
+        ),
     )
 
 

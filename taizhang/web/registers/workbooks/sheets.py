@@ -11,7 +11,8 @@ from django.http import FileResponse
 from django.urls import reverse
 from django.utils import translation
 
-from taizhang.core.files.workbooks import FORMATS, CellWriter, create_workbook, to_cell_text
+from taizhang.core.files.table_workbooks import TableWorkbook
+from taizhang.core.files.workbooks import FORMATS, CellStyle, to_cell_text
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS
@@ -89,24 +90,22 @@ class RegisterWorkbook:
         layout = name_periods(layout, self.definition)
         columns = build_columns(self.definition, layout, self.on)
         page = reverse("registers:entries", args=[self.definition.code])
-        book = create_workbook(file, Origin(self.definition.title.zh, page, "register"))
-        sheet = book.add_worksheet(sheet_name(layout.sheet))
+        book = TableWorkbook(file, Origin(self.definition.title.zh, page, "register"))
+        sheet = book.frame.add_worksheet(sheet_name(layout.sheet))
         for place, line in enumerate(layout.above):
-            sheet.write_string(place, 0, to_cell_text(line), book.add_format({"bold": True, "font_size": 14}))
-        cells = CellWriter(book)
+            sheet.write_string(place, 0, to_cell_text(line), book.frame.add_format({"bold": True, "font_size": 14}))
         head = len(layout.above)
-        _write_headings(sheet, head, columns, book.add_format({"bold": True, "border": 1}), cells)
-        lines = [self._example(columns)] if rows is None else self._lines(columns, rows)
-        for number, line in enumerate(lines, start=head + 1):
-            for place, (column, value) in enumerate(zip(columns, line, strict=True)):
-                cells.write(sheet, (number, place), value, column.kind)
+        _write_headings(book, sheet, head, columns)
+        sheet_rows = book.begin_rows(sheet, head + 1, [column.kind for column in columns])
+        for cells in [self._example(columns)] if rows is None else self._lines(columns, rows):
+            sheet_rows.append(cells)
         if rows is None:
             _offer_options(sheet, head + 1, columns)
         else:
             self._write_logs(book, rows)
         book.close()
 
-    def _write_logs(self, book: Any, rows: EntryQuerySet) -> None:
+    def _write_logs(self, book: TableWorkbook, rows: EntryQuerySet) -> None:
         with translation.override(ZH):
             for sheet in list_log_sheets(self.definition, self.on, rows):
                 write_table(book, sheet.table, sheet.rows, sheet.name)
@@ -141,11 +140,12 @@ class RegisterWorkbook:
         return Decimal(1000) if field.type in NUMBERS else samples.get(field.type)
 
 
-def _write_headings(sheet: Any, row: int, columns: Sequence[WorkbookColumn], bold: Any, cells: CellWriter) -> None:
+def _write_headings(book: TableWorkbook, sheet: Any, row: int, columns: Sequence[WorkbookColumn]) -> None:
     """Write the heading row, and format text columns so that typed values keep leading zeros and all their digits."""
+    bold = book.frame.add_format({"bold": True, "border": 1})
     sheet.freeze_panes(row + 1, 0)
     for place, column in enumerate(columns):
-        style = cells.style(FORMATS["text"]) if column.kind == "text" else None
+        style = book.cells.get_format(CellStyle(FORMATS["text"])) if column.kind == "text" else None
         sheet.set_column(place, place, 8 if column.key == NUMBER else 18, style)
         sheet.write_string(row, place, to_cell_text(column.title), bold)
 

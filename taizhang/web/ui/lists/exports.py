@@ -1,6 +1,5 @@
 """Export a list as a workbook or on paper, with the filter and columns of the page."""
 
-import re
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from decimal import Decimal
@@ -11,9 +10,12 @@ from django.db.models import QuerySet
 from django.http import FileResponse, HttpResponse
 from django.utils.translation import gettext
 
-from taizhang.core.files.workbooks import CellWriter, create_workbook, to_cell_text
+from taizhang.core.database.plain_rows import read_plain_rows
+from taizhang.core.files.table_workbooks import TableWorkbook
+from taizhang.core.files.workbooks import CellStyle, to_cell_text
 from taizhang.kernel.file_formats.files import file_name, sheet_name
 from taizhang.kernel.file_formats.origins import Origin
+from taizhang.kernel.file_formats.sheet_rows import SheetRows
 from taizhang.kernel.system.memory_files import create_memory_file
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import NOTHING, format_day, format_moment, format_number, format_percent
@@ -23,14 +25,14 @@ from taizhang.web.ui.pages import PageRequest, render_page
 from taizhang.web.ui.templating.environment import change_query
 
 XLSX_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-SHEET_ROWS = 1_048_575  # The number of rows that an Excel sheet holds below its heading.
+SHEET_ROWS = 1_048_573  # The number of rows that an Excel sheet holds between its heading and a note.
 CHUNK = 2000  # The number of rows fetched at a time.
 MOST = 2000  # The most rows in a printout, which is about forty pages.
 
 
 def workbook_response(
     table: Table,
-    rows: QuerySet[Any] | Sequence[Any],
+    rows: Iterable[Any],
     name: str,
     origin: Origin | None = None,
     names: ExportNames | None = None,
@@ -44,13 +46,6 @@ def workbook_response(
     return FileResponse(file, as_attachment=True, filename=file_name(f"{name}.xlsx"), content_type=XLSX_TYPE)
 
 
-def mark_download(response: FileResponse, mark: str) -> FileResponse:
-    """Set the cookie `workbook` to `mark`, which tells the waiting page that its download has begun."""
-    if re.fullmatch(r"[a-z0-9]{1,20}", mark):
-        response.set_cookie("workbook", mark, max_age=60, samesite="Lax")
-    return response
-
-
 def write_workbook(
     file: IO[bytes], table: Table, rows: Iterable[Any], name: str, origin: Origin | None = None, note: str = ""
 ) -> int:
@@ -58,7 +53,7 @@ def write_workbook(
 
     `origin` identifies the list in the file's properties, so that an import recognises it. `note` goes below the rows.
     """
-    book = create_workbook(file, origin or Origin(name))
+    book = TableWorkbook(file, origin or Origin(name))
     count = write_table(book, table, rows, name, note)
     if table.sheets:
         for sheet in table.sheets(rows):
@@ -67,27 +62,33 @@ def write_workbook(
     return count
 
 
-def write_table(book: Any, table: Table, rows: Iterable[Any], name: str, note: str = "") -> int:
+def write_table(book: TableWorkbook, table: Table, rows: Iterable[Any], name: str, note: str = "") -> int:
     """Write `rows` to a new sheet of `book`, continuing on further sheets if it fills up. Return their number."""
-    cells = CellWriter(book)
-    bold = book.add_format({"bold": True})
+    readers = [column.build_reader() for column in table.columns]
+    sheet_rows = _add_sheet(book, table, name)
     count = 0
-    sheet = None
-    for row in table.loaded(rows.iterator(chunk_size=CHUNK) if isinstance(rows, QuerySet) else rows):
-        if count % SHEET_ROWS == 0:
-            sheet = _sheet(book, table, bold, sheet_name(name, book.sheetnames))
-        for column_index, column in enumerate(table.columns):
-            cells.write(sheet, (count % SHEET_ROWS + 1, column_index), column.of(row), column.kind)
+    for row in table.loaded(_stream(table, rows)):
+        if count and count % SHEET_ROWS == 0:
+            sheet_rows = _add_sheet(book, table, name)
+        sheet_rows.append([read(row) for read in readers])
         count += 1
-    if sheet is None:
-        sheet = _sheet(book, table, bold, sheet_name(name, book.sheetnames))
     if note:
-        sheet.write_string(count % SHEET_ROWS + 2, 0, gettext("Note: {sentence}").format(sentence=note))
+        sheet_rows.append_note(gettext("Note: {sentence}").format(sentence=note))
     return count
 
 
-def _sheet(book: Any, table: Table, bold: Any, name: str) -> Any:
-    sheet = book.add_worksheet(name)
+def _stream(table: Table, rows: Iterable[Any]) -> Iterable[Any]:
+    """Return `rows` in a form that never holds all rows of a query at once."""
+    if not isinstance(rows, QuerySet):
+        return rows
+    return read_plain_rows(rows, table.fields, CHUNK) if table.fields else rows.iterator(CHUNK)
+
+
+def _add_sheet(book: TableWorkbook, table: Table, name: str) -> SheetRows[CellStyle]:
+    """Add a sheet with the headings of `table`, set up for printing, and return its rows."""
+    name = sheet_name(name, book.frame.sheetnames)
+    sheet = book.frame.add_worksheet(name)
+    bold = book.frame.add_format({"bold": True})
     sheet.freeze_panes(1, 0)
     sheet.set_paper(9)  # A4
     sheet.set_landscape()
@@ -98,7 +99,7 @@ def _sheet(book: Any, table: Table, bold: Any, name: str) -> Any:
     for column_index, (column, heading) in enumerate(zip(table.columns, table.headings(), strict=True)):
         sheet.set_column(column_index, column_index, {"narrow": 8, "wide": 40}.get(column.width, 16))
         sheet.write_string(0, column_index, to_cell_text(heading), bold)
-    return sheet
+    return book.begin_rows(sheet, 1, [column.kind for column in table.columns])
 
 
 def print_response(

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import reduce
+from functools import partial
 from itertools import islice
 from typing import Any
 
@@ -61,10 +61,12 @@ class Column:
         return self.kind != "text" and self.key != "year"
 
     def of(self, row: Any) -> Any:
-        """Return this column's value for `row`. Methods along a dotted attribute path are called."""
-        if callable(self.value):
-            return self.value(row)
-        return reduce(_step, (self.value or self.key).split("."), row)
+        """Return this column's value for `row`."""
+        return self.build_reader()(row)
+
+    def build_reader(self) -> Callable[[Any], Any]:
+        """Return the function from a row to this column's value. Methods along a dotted attribute path are called."""
+        return self.value if callable(self.value) else partial(_follow, (self.value or self.key).split("."))
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +90,8 @@ class Table:
     - On a phone a row has two lines: its name with the column `state`, and then the two columns in `phone`. Without
       `phone`, it is a card of all columns.
     - `sheets` receives the rows of a workbook, and returns the sheets that follow them.
+    - `fields` names all that the columns read, as for `read_plain_rows`. A workbook then builds no model instances,
+      which is worthwhile for a list that may have a row for each member or duty.
     """
 
     columns: tuple[Column, ...]
@@ -98,6 +102,7 @@ class Table:
     phone: tuple[str, ...] | None = None
     state: str = "state"
     sheets: Callable[[Any], Iterable[FurtherSheet]] | None = None
+    fields: tuple[str, ...] = ()
 
     @property
     def naming(self) -> str:
@@ -186,9 +191,12 @@ def _no_column(key: str) -> Refused:
     )
 
 
-def _step(thing: Any, name: str) -> Any:
-    value = getattr(thing, name, None) if thing is not None else None
-    return value() if callable(value) else value
+def _follow(path: Sequence[str], value: Any) -> Any:
+    for name in path:
+        value = getattr(value, name, None)
+        if callable(value):
+            value = value()
+    return value
 
 
 def _reverse_order(name: str) -> str:

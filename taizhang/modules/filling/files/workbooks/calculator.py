@@ -23,6 +23,7 @@ from math import isclose, isfinite
 from lxml import etree
 from openpyxl.formula.tokenizer import Token, Tokenizer, TokenizerError
 
+from taizhang.kernel.file_formats.sheet_rows import encode_text
 from taizhang.kernel.tables.number_formats.display import round_as_shown
 from taizhang.modules.filling.files.structure import Place
 from taizhang.modules.filling.files.workbooks.areas import Area
@@ -32,7 +33,7 @@ from taizhang.modules.filling.files.workbooks.criteria import UnknownResult, Val
 from taizhang.modules.filling.files.workbooks.insertions import Shift
 from taizhang.modules.filling.files.workbooks.package import TRUE
 from taizhang.modules.filling.files.workbooks.ranges import Range, find_ranges
-from taizhang.modules.filling.files.workbooks.strings import encode_text, read_text
+from taizhang.modules.filling.files.workbooks.strings import read_text
 from taizhang.modules.filling.files.workbooks.worksheet import UNKNOWN, Worksheet, XmlCell, XmlRow
 
 DIVISION_ERROR = "#DIV/0!"

@@ -1,6 +1,5 @@
 """The shared string table of a workbook (ECMA-376, part 1, 18.4)."""
 
-import re
 from collections.abc import Sequence
 from copy import deepcopy
 from html import escape
@@ -9,11 +8,9 @@ from itertools import islice
 from lxml import etree
 from openpyxl.utils.escape import unescape
 
+from taizhang.kernel.file_formats.sheet_rows import encode_text
 from taizhang.modules.filling.files.structure import Edit
 from taizhang.modules.filling.files.workbooks.package import MAIN, NAMESPACE, Element, Package
-
-# Characters that XML forbids or changes, and an underscore that would be read as the start of such a character.
-UNWRITABLE = re.compile(r"[\x00-\x08\x0b-\x1f\ud800-\udfff\ufffe\uffff]|_(?=x[0-9A-Fa-f]{4})")
 
 
 class Strings:
@@ -67,8 +64,3 @@ def edit_runs(original: Element, edits: Sequence[Edit], expected: str) -> str:
         run.text = encode_text("".join(islice(remaining, len(unescape(run.text or "")))))
         run.set("{http://www.w3.org/XML/1998/namespace}space", "preserve")
     return str(etree.tostring(inline, encoding="unicode")) if read_text(inline) == expected else ""
-
-
-def encode_text(text: str) -> str:
-    """Escape the control characters in `text` in the form _x0007_, as spreadsheets do."""
-    return UNWRITABLE.sub(lambda match: f"_x{ord(match[0]):04X}_", text)

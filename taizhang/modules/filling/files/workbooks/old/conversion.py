@@ -25,6 +25,7 @@ from openpyxl.worksheet.cell_range import MultiCellRange
 from openpyxl.worksheet.hyperlink import Hyperlink
 
 from taizhang.kernel.errors import N_
+from taizhang.kernel.file_formats.sheet_rows import encode_text
 from taizhang.kernel.tables.readers.old_workbooks import decrypt
 from taizhang.modules.filling.files.structure import Place
 from taizhang.modules.filling.files.workbooks.areas import REFERENCE, Area
@@ -33,7 +34,6 @@ from taizhang.modules.filling.files.workbooks.old import settings
 from taizhang.modules.filling.files.workbooks.old.formulas import BIFF8, COLUMNS, decompile
 from taizhang.modules.filling.files.workbooks.old.records import Record, Records, read_number, read_records
 from taizhang.modules.filling.files.workbooks.old.styles import TWIPS, OldStyles
-from taizhang.modules.filling.files.workbooks.strings import encode_text
 
 CONVERTED = N_("This form has an old format (.xls or .et). The filled form is an .xlsx file.")
 FORMULAS_LOST = N_("Some formulas cannot be converted and are removed. To keep them, save the form as .xlsx first.")

@@ -10,8 +10,8 @@ from openpyxl.styles import Alignment, Border, Font, PatternFill, Protection, Si
 from openpyxl.utils.indexed_list import IndexedList
 from xlrd.formatting import std_format_strings
 
+from taizhang.kernel.file_formats.sheet_rows import encode_text
 from taizhang.modules.filling.files.structure import GENERAL
-from taizhang.modules.filling.files.workbooks.strings import encode_text
 from taizhang.modules.filling.files.workbooks.styles import FORMATS
 
 TWIPS = 20  # Twips in a point.
