@@ -135,7 +135,7 @@ class CalculatedTerm:
                 for label in row.path[:-1].split("/"):  # The empty label before the first slash collects all rows.
                     by_label[label].append(row)
             self._rows[role] = by_label
-        rows = keep_within(self._rows[role].get(area.label, ()), area)
+        rows = list(keep_within(self._rows[role].get(area.label, ()), area))
         extreme = self.selections[role].aggregate.extreme
         return [extreme(rows, key=lambda row: row.amount)] if extreme and rows else rows
 

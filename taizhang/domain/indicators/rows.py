@@ -13,6 +13,8 @@ from taizhang.domain.indicators.row_days import evaluate_rows
 from taizhang.domain.indicators.selections import Selection, SubjectRows, select_amount
 from taizhang.domain.indicators.unit import Amount
 
+BATCH = 2000  # The number of rows that are streamed together.
+
 
 class CountedRow(NamedTuple):
     """A row with what it adds to a number: one to a count, or its amount to a sum."""
@@ -32,9 +34,7 @@ class LazyRows(Sequence[CountedRow]):
     """
 
     def __init__(self, selection: Selection, area: Area, count: int) -> None:
-        rows = _select_stored(selection, area)
-        days = [] if selection.source.subject.day is None else [F("row_day").asc(nulls_first=True)]
-        self._rows = rows.order_by(Collate("org_path", "C"), *days, "pk")
+        self._rows = _select_sorted(selection, area)
         self._count = count
 
     def __len__(self) -> int:
@@ -56,19 +56,28 @@ def load_rows(selection: Selection, area: Area | None = None) -> list[CountedRow
 
     `area` only saves time: rows outside it may still be returned, so filter the result with `keep_within`.
     """
-    rows = _list_lines(selection) if selection.source.subject.load else _list_stored(selection, area)
+    is_calculated = selection.source.subject.load is not None
+    rows = _list_lines(selection) if is_calculated else _read(selection, _select_stored(selection, area))
     return sorted(rows, key=lambda row: (row.path, row.day or date.min, row.key.int))
 
 
-def keep_within(rows: Iterable[CountedRow], area: Area) -> list[CountedRow]:
-    """Return the `rows` that lie in `area`. For a distinct count, only the first row of each identity is kept."""
-    kept = []
+def is_worth_streaming(selection: Selection, area: Area) -> bool:
+    """Check whether the rows of `selection` are stored in the database, and fill more than one batch."""
+    return not selection.source.subject.load and _select_stored(selection, area)[BATCH:].exists()
+
+
+def stream_rows(selection: Selection, area: Area) -> Iterator[CountedRow]:
+    """Yield the stored rows of `selection` that lie in `area`, in the order of `load_rows`, a batch at a time."""
+    return keep_within(_read(selection, _select_sorted(selection, area).iterator(BATCH)), area)
+
+
+def keep_within(rows: Iterable[CountedRow], area: Area) -> Iterator[CountedRow]:
+    """Yield the `rows` that lie in `area`. For a distinct count, only the first row of each identity is kept."""
     seen = set()
     for row in rows:
         if area.contains(row.only_for or row.path) and (row.identity is None or row.identity not in seen):
             seen.add(row.identity)
-            kept.append(row)
-    return kept
+            yield row
 
 
 def find_titles(source: SubjectRows, keys: Iterable[UUID]) -> dict[UUID, str]:
@@ -90,8 +99,13 @@ def _select_stored(selection: Selection, area: Area | None) -> QuerySet[Any, Any
     return values
 
 
-def _list_stored(selection: Selection, area: Area | None) -> Iterator[CountedRow]:
-    for values in _select_stored(selection, area):
+def _select_sorted(selection: Selection, area: Area) -> QuerySet[Any, Any]:
+    days = [] if selection.source.subject.day is None else [F("row_day").asc(nulls_first=True)]
+    return _select_stored(selection, area).order_by(Collate("org_path", "C"), *days, "pk")
+
+
+def _read(selection: Selection, stored: Iterable[Any]) -> Iterator[CountedRow]:
+    for values in stored:
         row = CountedRow(*values)
         if row.amount is not None and (row.identity is not None or not selection.aggregate.distinct):
             yield row

@@ -1,8 +1,9 @@
 """Choose the rows behind a number that a user may see, and name them for the page and the API."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
+from itertools import batched
 from typing import Any, NamedTuple
 from urllib.parse import quote
 from uuid import UUID
@@ -14,7 +15,16 @@ from django.utils.translation import gettext
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.numbers import PART, WHOLE, Number
-from taizhang.domain.indicators.rows import CountedRow, LazyRows, find_titles, keep_within, load_rows
+from taizhang.domain.indicators.rows import (
+    BATCH,
+    CountedRow,
+    LazyRows,
+    find_titles,
+    is_worth_streaming,
+    keep_within,
+    load_rows,
+    stream_rows,
+)
 from taizhang.domain.indicators.unit import Amount
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.tree.past_places import choose_nearest
@@ -81,30 +91,25 @@ class RowList:
     def rows(self) -> Sequence[CountedRow]:
         """The counted rows that the user may see."""
         visible = self._select_visible() if self._counted else None
-        if visible is None:
-            return self._counted
-        keys = set(visible.filter(pk__in={row.key for row in self._counted}).values_list("pk", flat=True))
-        return [row for row in self._counted if row.key in keys]
+        return self._counted if visible is None else _keep_visible(self._counted, visible)
 
     @property
     def has_amounts(self) -> bool:
         """Whether the rows have amounts that are summed, rather than each counting as one."""
-        if isinstance(self.rows, LazyRows):
-            return False
-        return bool(self._selection.aggregate.amount) or any(row.amount != 1 for row in self.rows)
+        return bool(self._selection.aggregate.amount) or (self._is_loaded and any(row.amount != 1 for row in self.rows))
 
     @property
     def has_days(self) -> bool:
         """Whether the rows are dated."""
-        return self.subject.day is not None if isinstance(self.rows, LazyRows) else any(row.day for row in self.rows)
+        return any(row.day for row in self.rows) if self._is_loaded else self.subject.day is not None
 
     def describe_withheld(self) -> str:
         """Return a message about the rows that the user may not see, or "" if all are listed."""
         if not self.may_list:
             return gettext("Your post may see this number, but not the rows behind it.")
-        hidden = len(self._counted) - len(self.rows)
+        hidden, count = self._count_hidden()
         text = gettext("{hidden} of the {count} records are outside your permissions and are not listed.")
-        return text.format(hidden=f"{hidden:,}", count=f"{len(self._counted):,}") if hidden else ""
+        return text.format(hidden=f"{hidden:,}", count=f"{count:,}") if hidden else ""
 
     def name(self, rows: Sequence[CountedRow]) -> list[NamedRow]:
         """Return `rows` with their titles, organisations and URLs, and audit the viewing of sealed register entries."""
@@ -126,6 +131,22 @@ class RowList:
             for row in rows
         ]
 
+    def name_all(self) -> Iterator[NamedRow]:
+        """Yield all the rows that the user may see, as `name` returns them."""
+        for batch in self._read_batches():
+            yield from self.name(batch)
+
+    def _read_batches(self) -> Iterable[Sequence[CountedRow]]:
+        return batched(self.rows, BATCH, strict=False)
+
+    def _count_hidden(self) -> tuple[int, int]:
+        """Return how many rows the user may not see and, if there are any, how many were counted in all."""
+        return len(self._counted) - len(self.rows), len(self._counted)
+
+    @property
+    def _is_loaded(self) -> bool:
+        return not isinstance(self.rows, LazyRows)
+
     @cached_property
     def _counted(self) -> Sequence[CountedRow]:
         area = self._number.area
@@ -136,7 +157,7 @@ class RowList:
         is_plain = not (self.subject.load or self._selection.aggregate.amount or self._selection.aggregate.distinct)
         if is_plain and area.label and self.total > MOST_LOADED:
             return LazyRows(self._selection, area, int(self.total))
-        return keep_within(load_rows(self._selection, area), area)
+        return list(keep_within(load_rows(self._selection, area), area))
 
     def _select_visible(self) -> QuerySet[Any] | None:
         """Return a queryset of the rows that the user may see today, or None if no filtering is needed.
@@ -165,6 +186,43 @@ class RowList:
             return {}
         reached = self._viewer.find_visibility(Permission.PEOPLE_VIEW).annotate_reach(rows).filter(is_reached=True)
         return {key: f"/people/{person}/" for key, person in reached.values_list("pk", "person")}
+
+
+class StreamedRowList(RowList):
+    """The rows behind a number for a workbook, which holds only a batch of them at a time if they are many."""
+
+    @cached_property
+    def _is_streamed(self) -> bool:
+        is_listed = self.may_list and self._number.column.has_begun and not self._selection.aggregate.extreme
+        return is_listed and is_worth_streaming(self._selection, self._number.area)
+
+    @property
+    def _is_loaded(self) -> bool:
+        return not self._is_streamed and super()._is_loaded
+
+    def _read_batches(self) -> Iterable[Sequence[CountedRow]]:
+        if not self._is_streamed:
+            return super()._read_batches()
+        visible = self._select_visible()
+        return (batch if visible is None else _keep_visible(batch, visible) for batch in self._stream_batches())
+
+    def _count_hidden(self) -> tuple[int, int]:
+        if not self._is_streamed:
+            return super()._count_hidden()
+        hidden = count = 0
+        if (visible := self._select_visible()) is not None:
+            for batch in self._stream_batches():
+                hidden += len(batch) - len(_keep_visible(batch, visible))
+                count += len(batch)
+        return hidden, count
+
+    def _stream_batches(self) -> Iterator[Sequence[CountedRow]]:
+        return batched(stream_rows(self._selection, self._number.area), BATCH, strict=False)
+
+
+def _keep_visible(rows: Sequence[CountedRow], visible: QuerySet[Any]) -> list[CountedRow]:
+    keys = set(visible.filter(pk__in={row.key for row in rows}).values_list("pk", flat=True))
+    return [row for row in rows if row.key in keys]
 
 
 def _find_places(rows: Sequence[CountedRow]) -> Mapping[str, list[Placement]]:

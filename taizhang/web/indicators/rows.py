@@ -16,7 +16,7 @@ from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.indicators.addresses import RowAddresses, build_table_url
 from taizhang.web.indicators.labels import describe_time, format_amount, name_role
 from taizhang.web.indicators.reminders import counts_behind, list_behind
-from taizhang.web.indicators.row_lists import RowList
+from taizhang.web.indicators.row_lists import RowList, StreamedRowList
 from taizhang.web.reminders.lists import may_remind
 from taizhang.web.ui.lists.export_names import ExportNames
 from taizhang.web.ui.lists.exports import MOST, print_response, workbook_response
@@ -38,7 +38,8 @@ def render_rows(
     The parameter `role` chooses numerator or denominator, and `format` chooses a workbook or a printout.
     """
     role = request.GET.get("role") or PART
-    listed = RowList(request, calculation, number, role)
+    list_type = StreamedRowList if request.GET.get("format") == "xlsx" else RowList
+    listed = list_type(request, calculation, number, role)
     table = _build_table(request, listed, name_role(number, role))
     scope = f"{describe_area(number.area, calculation.place)} · {describe_time(number)}"
     if request.GET.get("format") in FILE_FORMATS:
@@ -88,5 +89,5 @@ def _export(request: PageRequest, listed: RowList, table: Table, name: str, scop
         return print_response(request, table, listed.name(listed.rows[: MOST + 1]), name, [(scope, "")], withheld)
     note = join_sentences(withheld, get_lock_note(request))
     return workbook_response(
-        table, listed.name(listed.rows), f"{name} · {scope}", Origin(name, request.path), ExportNames(sheet=name), note
+        table, listed.name_all(), f"{name} · {scope}", Origin(name, request.path), ExportNames(sheet=name), note
     )

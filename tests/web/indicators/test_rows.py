@@ -6,6 +6,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.indicators import rows
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import Placement
@@ -14,7 +15,7 @@ from tests.support.factories import orgs
 from tests.support.scenarios.district import browser_of, gathering
 from tests.web.cast import hold
 from tests.web.indicators.gatherings import life as life
-from tests.web.indicators.reading import add_up_rows, open_page, read_headline, read_notes, read_table
+from tests.web.indicators.reading import add_up_rows, open_page, read_headline, read_notes, read_sheet, read_table
 from tests.web.reorganized import locked_april, reorganized
 
 pytestmark = pytest.mark.slow
@@ -53,6 +54,24 @@ def test_a_large_count_lists_the_same_rows_a_page_at_a_time(life, signed_in, mon
     loaded = read_rows()
     monkeypatch.setattr(row_lists, "MOST_LOADED", 0)
     assert read_rows() == loaded
+
+
+def test_a_large_workbook_has_the_same_rows_and_note_without_loading_them_all(life, signed_in, monkeypatch):
+    for person in (life.member.person, life.secretary.person):
+        update_person(person=person, changes={"education": "研究生"}, because="核对", by=orgs.SEED)
+    transfer_member(person=life.member.person, to=life.second, on=date(2018, 5, 10), because="迁居", by=orgs.SEED)
+    client = signed_in("secretary")
+    queries = ("members+graduate&period=2018-M04", "gatherings.attendance", "duties.owed&period=2018")
+
+    def read_sheets() -> list[list[tuple[object, ...]]]:
+        return [list(read_sheet(client, ROWS + query).values) for query in queries]
+
+    graduates, attendance, duties = read_sheets()
+    assert "权限" in graduates[-1][0]
+    monkeypatch.setattr(rows, "BATCH", 1)
+    monkeypatch.setattr(row_lists, "BATCH", 2)
+    monkeypatch.setattr(row_lists, "load_rows", pytest.fail)
+    assert read_sheets() == [graduates, attendance, duties]
 
 
 def test_an_office_is_told_that_the_names_behind_dues_are_withheld(cast, signed_in):
