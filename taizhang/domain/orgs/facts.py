@@ -17,9 +17,9 @@ from taizhang.domain.orgs.models import Exemption, Group, Membership, Placement,
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.orgs.models.person import Registration, Standing
 from taizhang.domain.orgs.people.absences import is_absent
+from taizhang.domain.orgs.tree.committees import has_committee
 from taizhang.domain.orgs.tree.terms import build_term_years
 
-LEAST_COMMITTEE = 3  # A branch committee has three to five members, and at most seven.
 WITHOUT_VOTE = (Registration.SUSPENDED, Registration.EXPELLED)
 
 
@@ -103,7 +103,6 @@ def _build_facts(
         category=category,
         level=kind_rules.level.value,
         kind=kind,
-        has_committee=counts.get("committee_members", 0) >= LEAST_COMMITTEE,
         elected_on=elected,
         term_ends_within_year=kind != Kind.TEMPORARY_BRANCH and term_ends_in(elected, counts["term_years"], on.year),
         year=on.year,
@@ -128,7 +127,13 @@ def _select_facts(chosen: Q, on: date) -> Iterator[QuerySet[Any, Any]]:
     parts: list[tuple[QuerySet[Any, Any], JSONObject]] = [
         (
             Placement.objects.on(on),
-            JSONObject(category="category", kind="kind", term_years=build_term_years(), **place),
+            JSONObject(
+                category="category",
+                kind="kind",
+                term_years=build_term_years(),
+                has_committee=has_committee(on),
+                **place,
+            ),
         ),
         (Membership.objects.on(on), _count_members(on)),
         (posts, JSONObject(committee_members=Count("person_id", distinct=True))),

@@ -49,7 +49,7 @@ class ElectionsConfig(AppConfig):
         from taizhang.domain.orgs.tree.terms import election_day_changed
         from taizhang.modules.elections import dependants  # noqa: F401
         from taizhang.modules.elections.results import duty_results
-        from taizhang.modules.elections.vacancies import seats
+        from taizhang.modules.elections.vacancies import continuity
 
-        VACANCIES["elections"] = seats.had_committee
+        VACANCIES["elections"] = continuity.committee_continues
         election_day_changed.connect(duty_results.update_election_duties)

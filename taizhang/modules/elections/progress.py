@@ -12,6 +12,7 @@ from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.tree.belonging import find_non_members
+from taizhang.domain.orgs.tree.committees import COMMITTEE_FROM
 from taizhang.domain.orgs.tree.terms import get_term_years
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.voting.elections import TermOfOffice, count_least_candidates, require_quorum
@@ -26,7 +27,6 @@ from taizhang.modules.elections.voting.officers import refuse_absent_officers
 from taizhang.modules.elections.voting.stroke_order import find_uncertain_names
 from taizhang.web.ui.formats import format_day
 
-COMMITTEE_FROM = 7  # A branch with this many formal members has a committee (中国共产党支部工作条例).
 CONGRESS_FROM = 500  # An organisation with this many members may elect through delegates.
 
 

@@ -19,6 +19,7 @@ from taizhang.domain.orgs.actions.endings import undo_ending
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.posts import appoint_person, end_post
+from taizhang.domain.orgs.facts import get_facts_by_day
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Person, Placement, Post
 from taizhang.domain.orgs.tree.committees import find_branches_without_committee
@@ -87,6 +88,11 @@ def appoint(organization: Organization, key: UUID, kind: PostKind = PostKind.COM
     return appoint_person(
         person=Person.objects.get(pk=key), organization=organization, kind=kind, starts_on=on, by=SEED
     )
+
+
+def list_committee_days(organization: Organization, *days: date) -> list[bool]:
+    facts = get_facts_by_day([organization.pk], days)
+    return [facts[day][organization.pk].facts.has_committee for day in days]
 
 
 def read_trail(client, address: str) -> str:
@@ -222,7 +228,7 @@ def test_a_by_election_cannot_be_finished_once_its_seat_is_filled_or_its_term_is
     assert find_refusal(vacancy.decide, held) == "elections.superseded"
 
 
-def test_a_committee_with_a_vacancy_is_not_listed_as_missing_but_one_that_was_never_entered_is(vacancy):
+def test_a_committee_with_a_vacancy_owes_its_meetings_but_one_that_was_never_entered_is_listed_as_missing(vacancy):
     first, unentered = vacancy.town.first, orgs.branch(vacancy.town.community)
     add_members(first, 7)
     leaving, staying, *_others = add_members(unentered, 7)
@@ -230,6 +236,26 @@ def test_a_committee_with_a_vacancy_is_not_listed_as_missing_but_one_that_was_ne
     end_post(post=appoint(unentered, leaving, on=orgs.FOUNDED), on=LEFT_ON, by=SEED)
     listed = set(find_branches_without_committee(DAY).values_list("organization", flat=True))
     assert listed & {first.pk, unentered.pk} == {unentered.pk}
+    june = Period.parse("2018-M06")
+    issue_duties(period=june, on=DAY, by=SEED)
+    owing = set(Duty.objects.filter(institution="L02", first_on=june.first).values_list("organization", flat=True))
+    assert owing & {first.pk, unentered.pk} == {first.pk}
+
+
+def test_a_committee_with_a_vacancy_lasts_until_an_election_that_was_entered_by_hand(vacancy):
+    first, elected_on = vacancy.town.first, LEFT_ON + timedelta(days=10)
+    update_description(organization=first, facts={"elected_on": elected_on}, by=SEED)
+    assert list_committee_days(first, elected_on - timedelta(days=1), elected_on) == [True, False]
+    assert load_seats(first.pk, DAY).vacant == 0
+
+
+def test_a_committee_with_a_vacancy_lasts_until_the_election_of_a_sole_secretary_is_confirmed(vacancy):
+    first, by = vacancy.town.first, actor(vacancy.town.secretary)
+    held = Meeting(preparation.open_election(organization=first, entry=ElectionEntry(held_on=DAY, seats=0), by=by), by)
+    held.do(preparation.nominate, candidates={Contest.SECRETARY: [vacancy.town.secretary.person_id]})
+    later = actor(vacancy.town.street_officer, SEED.at + timedelta(days=40))
+    held.call_roll().count().submit().do(confirmation.confirm_election, by=later)
+    assert list_committee_days(first, LEFT_ON + timedelta(days=1), DAY, later.on) == [True, True, False]
 
 
 @pytest.mark.parametrize("seats", [1, 2])
@@ -280,6 +306,7 @@ def test_a_committee_keeps_the_size_with_which_it_was_elected():
     end_post(post=first.posts.filter(starts_on=CONFIRMED_ON).first(), on=CONFIRMED_ON, by=SEED)
     assert load_seats(first.pk, CONFIRMED_ON).vacant == 1
     assert load_vacancies(Placement.objects.on(CONFIRMED_ON), CONFIRMED_ON, CONFIRMED_ON) == {first.pk: 1}
+    assert list_committee_days(first, CONFIRMED_ON + timedelta(days=1)) == [True]
 
 
 def test_a_small_branch_elects_its_deputy_secretary_and_then_another_deputy(vacancy):
@@ -287,6 +314,7 @@ def test_a_small_branch_elects_its_deputy_secretary_and_then_another_deputy(vaca
     leaving, deputy, third, *_others = add_members(branch, 5)
     appoint(branch, deputy, PostKind.DEPUTY_SECRETARY, orgs.FOUNDED)
     end_post(post=appoint(branch, leaving, PostKind.SECRETARY, orgs.FOUNDED), on=LEFT_ON, by=SEED)
+    assert list_committee_days(branch, DAY) == [False]
     assert find_refusal(by_election, branch, seats=0, with_deputy=True) == "elections.contest"
     for contest, winner in ((Contest.SECRETARY, deputy), (Contest.DEPUTY, third)):
         assert load_seats(branch.pk, CONFIRMED_ON).vacant == 1

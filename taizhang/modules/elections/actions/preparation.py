@@ -380,9 +380,9 @@ def _fit_to_committee(election: Election, today: date) -> None:
     """Check the seats of a by-election against the sitting committee, and set the fields that follow from both."""
     place = placement(election.organization, election.held_on)
     sitting = find_sitting(election.organization_id)
-    size = load_seats(election.organization_id, max(today, election.held_on)).size
+    day = max(today, election.held_on)
     election.with_secretary = bool(election.seats) or PostKind.SECRETARY not in sitting.values()
-    if election.seats not in list_seat_choices(list_committee_sizes(place.kind), size, sitting):
+    if election.seats not in list_seat_choices(place, list_committee_sizes(place.kind), sitting, day):
         raise Refused(
             N_("With {sitting} members in office, a by-election cannot fill this number of seats."),
             N_("Choose from the list. If somebody has left the committee, have their post ended first."),
@@ -404,7 +404,7 @@ def _fit_to_committee(election: Election, today: date) -> None:
     voters = {key for key, member in load_members(place, election.held_on).items() if member.has_vote}
     if election.seats:
         _require_candidates(len(voters), count_least_candidates(election.seats) + len(voters & sitting.keys()))
-        election.committee_size = max(size, len(sitting) + election.seats)
+        election.committee_size = max(load_seats(election.organization_id, day).size, len(sitting) + election.seats)
     else:
         _require_candidates(len(voters), 1 + election.with_deputy)
         election.committee_size = 1 + (election.with_deputy or has_deputy(sitting))

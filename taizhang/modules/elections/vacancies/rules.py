@@ -12,24 +12,28 @@ from uuid import UUID
 
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS, DEPUTY_POSTS
 from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.tree.committees import has_committee
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.voting.elections import SMALLEST_COMMITTEE
 from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.proceedings import Proceedings
+from taizhang.modules.elections.vacancies.seats import load_seats
 
 LEADING_POSTS = (PostKind.SECRETARY, *DEPUTY_POSTS)
 CANCEL = N_("If the result has been submitted, return or withdraw it first. Then cancel the by-election.")
 
 
-def list_seat_choices(sizes: list[int], size: int, sitting: Mapping[UUID, PostKind]) -> list[int]:
-    """List the numbers of seats that a by-election may fill. Zero is for a branch without a committee.
+def list_seat_choices(place: Placement, sizes: list[int], sitting: Mapping[UUID, PostKind], on: date) -> list[int]:
+    """List the numbers of seats that a by-election at `place` may fill. Zero is for a branch without a committee.
 
-    `sizes` are the sizes that the committee may have, `size` is the one that it has, and `sitting` are its members.
+    `sizes` are the sizes that the committee may have, and `sitting` are its members.
     """
+    size = load_seats(place.organization_id, on).size
     choices = [seats for seats in range(1, sizes[-1] - len(sitting) + 1) if max(size, len(sitting) + seats) in sizes]
-    has_committee = size >= SMALLEST_COMMITTEE or not set(sitting.values()) <= set(LEADING_POSTS)
     has_open_post = PostKind.SECRETARY not in sitting.values() or len(sitting) == 1
-    return [0, *choices] if 0 in sizes and has_open_post and not has_committee else choices
+    if 0 not in sizes or not has_open_post or not set(sitting.values()) <= set(LEADING_POSTS):
+        return choices
+    return choices if Placement.objects.filter(has_committee(on), pk=place.pk).exists() else [0, *choices]
 
 
 def has_deputy(sitting: Mapping[UUID, PostKind]) -> bool:

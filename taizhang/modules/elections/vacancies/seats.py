@@ -11,19 +11,17 @@ from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, DateField, Exists, F, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.functions import Cast, Coalesce, Greatest
+from django.db.models import F, OuterRef, QuerySet, Subquery, Value
+from django.db.models.functions import Coalesce
 
-from taizhang.domain.orgs.facts import LEAST_COMMITTEE
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Post
-from taizhang.kernel.periods import add_years
 from taizhang.modules.elections.models import Election
 
 # The appointments and endings of one handover are entered within this time of each other, in either order.
 HANDOVER = timedelta(days=30)
-USUAL_TERM_YEARS = 3  # How far back a term is taken to reach if the last election is not known.
+USUAL_TERM = timedelta(days=3 * 365)  # How far back a term is taken to reach if the last election is not known.
 # The leaders of these are appointed, or elected by a congress of delegates.
 WITHOUT_MEETING = (Kind.DISTRICT, Kind.STREET, Kind.TEMPORARY_BRANCH)
 
@@ -71,28 +69,6 @@ def select_all_tenures() -> QuerySet[Any, Any]:
     )
 
 
-def had_committee(on: date) -> Q:
-    """Match the placements whose committee had three seats in this term, so that fewer members mean a vacancy.
-
-    This is the rule of `count_seats`, for many organisations at once.
-    """
-    posts = Post.objects.filter(organization=OuterRef("organization"), kind__in=COMMITTEE_POSTS)
-    serving = posts.filter(Q(ends_on=None) | Q(ends_on__gte=OuterRef("ends_on")), starts_on__lte=OuterRef("settled_by"))
-    settled = serving.order_by().values("organization").annotate(people=Count("person", distinct=True))
-    first_start = Subquery(posts.order_by("starts_on").values("starts_on")[:1])
-    handed_over = Cast(F("elected_on") + HANDOVER, DateField())
-    tenures = (
-        select_tenures(OuterRef("organization"))
-        .annotate(settled_by=Greatest(Cast(F("ends_on") - HANDOVER, DateField()), first_start))
-        .alias(
-            since=Coalesce("confirmed_on", handed_over, Value(add_years(on, -USUAL_TERM_YEARS))),
-            settled=Subquery(settled.values("people")),
-        )
-    )
-    has_left = Q(ends_on__gte=F("since"), ends_on__lt=on, settled__gte=LEAST_COMMITTEE)
-    return Q(Exists(tenures.filter(has_left | Q(confirmed_size__gte=LEAST_COMMITTEE))), ~Q(kind__in=WITHOUT_MEETING))
-
-
 def load_seats(organization_id: UUID, on: date) -> Seats:
     """Load the seats of an organisation's committee on the day `on`."""
     rows = select_tenures(organization_id).values_list(*(column.name for column in fields(Tenure)))
@@ -118,7 +94,7 @@ def _find_first_day(tenure: Tenure, on: date) -> date:
     """Return the first day on which the end of a post leaves a vacancy, instead of being part of an election."""
     if tenure.confirmed_on:
         return tenure.confirmed_on
-    return tenure.elected_on + HANDOVER if tenure.elected_on else add_years(on, -USUAL_TERM_YEARS)
+    return tenure.elected_on + HANDOVER if tenure.elected_on else on - USUAL_TERM
 
 
 def _count_settled(tenures: Sequence[Tenure], day: date) -> int:

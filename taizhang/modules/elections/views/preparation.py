@@ -14,6 +14,7 @@ from taizhang.core.inputs import serialize_inputs
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Placement, Post
+from taizhang.domain.orgs.tree.committees import COMMITTEE_FROM
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.voting.elections import SMALLEST_COMMITTEE, count_least_candidates
 from taizhang.modules.elections.actions import preparation
@@ -23,7 +24,6 @@ from taizhang.modules.elections.grounds import list_basis
 from taizhang.modules.elections.lookups import WRITE, find_election, find_proceedings
 from taizhang.modules.elections.members import find_committee_posts, find_sitting, find_term, load_members
 from taizhang.modules.elections.models import Election
-from taizhang.modules.elections.progress import COMMITTEE_FROM
 from taizhang.modules.elections.vacancies.lines import build_by_election_url
 from taizhang.modules.elections.vacancies.rules import list_seat_choices
 from taizhang.modules.elections.vacancies.seats import Seats, load_seats
@@ -57,7 +57,7 @@ def new_election(request: PageRequest) -> HttpResponse:
     if is_by_election:
         seats = load_seats(place.organization_id, request.today)
         sitting = find_sitting(place.organization_id)
-        sizes = list_seat_choices(sizes, seats.size, sitting)
+        sizes = list_seat_choices(place, sizes, sitting, request.today)
         initial = _propose_by_election(place, sizes, seats, sitting, request.today)
     else:
         day = max(request.today, term.ends_on) if term and term.allows(request.today) else request.today
@@ -131,8 +131,8 @@ def election_details(request: PageRequest, key: UUID) -> HttpResponse:
     initial = serialize_inputs(ElectionEntry, election)
     sizes = preparation.list_committee_sizes(proceedings.place.kind)
     if election.is_by_election:
-        size = load_seats(election.organization_id, request.today).size
-        sizes = sorted({election.seats, *list_seat_choices(sizes, size, proceedings.sitting)})
+        choices = list_seat_choices(proceedings.place, sizes, proceedings.sitting, request.today)
+        sizes = sorted({election.seats, *choices})
     form = ElectionForm(get_data(request), sizes, members, find_away(proceedings), initial=initial)
     if election.is_by_election:
         form.word_for_by_election()

@@ -1,6 +1,6 @@
 """Which records of meetings can be chosen for a step, and when the numbers of a meeting on paper are doubted."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -17,6 +17,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State
 from tests.domain.registers.helpers import state
 from tests.domain.registers.stored_rows import store_entry, store_register, store_step
+from tests.support.factories import orgs
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.register_examples.definitions import define
 
@@ -66,13 +67,14 @@ def test_a_step_takes_a_true_record_of_its_own_branch_and_kind_with_a_roll_for_i
 
 def test_an_assembly_stands_in_for_the_committee_only_on_days_on_which_the_branch_had_none(cast, matters):
     matter = store_entry(matters, cast.second, "村道硬化")
-    commissioner = {"person": cast.other_secretary.person, "organization": cast.second, "kind": PostKind.ORGANIZATION}
-    Post.objects.create(starts_on=APRIL, ends_on=APRIL, **commissioner)
+    for last_day in (APRIL, None):
+        commissioner = {"person": orgs.person(cast.second), "organization": cast.second, "kind": PostKind.COMMISSIONER}
+        Post.objects.create(starts_on=MARCH + timedelta(days=1), ends_on=last_day, **commissioner)
     hold("committee", cast.second, COMMITTEE)
-    for title, day in (("assembly before", MARCH), ("assembly meanwhile", APRIL), ("assembly after", MAY)):
+    for title, day in (("assembly before", MARCH), ("assembly meanwhile", APRIL), ("assembly with a vacancy", MAY)):
         hold(title, cast.second, ASSEMBLY, day)
 
-    assert list_titles(matter, "proposed") == {"committee", "assembly before", "assembly after"}
+    assert list_titles(matter, "proposed") == {"committee", "assembly before"}
 
 
 def test_only_meetings_since_the_steps_before_are_offered(cast, matters):

@@ -16,12 +16,12 @@ from datetime import date
 from difflib import SequenceMatcher
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import OuterRef, Q
 
 from taizhang.core.safeguards.doubts import Doubt, report_doubts
-from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Membership, Organization, Placement, Post
+from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.orgs.tree.committees import has_committee
 from taizhang.domain.records.models import Activity, Ballot
 from taizhang.domain.records.models.activity import ActivityQuerySet
 from taizhang.domain.records.models.false_record import is_false
@@ -40,7 +40,6 @@ from taizhang.kernel.errors import N_, Refused
 
 # The code of the requirement to hold general meetings of members.
 MEMBERS_MEETING = "L01"
-COMMISSIONERS = (PostKind.ORGANIZATION, PostKind.PUBLICITY, PostKind.DISCIPLINE, PostKind.COMMISSIONER)
 MOST_RECORDS = 40
 # The proportion of an entry's name that a vote's question must contain for the meeting to be proposed.
 LEAST_LIKENESS = 0.5
@@ -91,12 +90,8 @@ def find_records(state: EntryState, step: StepDefinition) -> ActivityQuerySet:
     # With a subquery instead of a join, the database reads only these organisations' records.
     is_own = Q(organization__in=Organization.objects.filter(Q(pk=owner_id) | Q(code__in=codes)))
     fits = Q(institutions__overlap=list(rule.kinds))
-    # Further kinds of meeting qualify if the organisation had no committee, that is, no commissioner on that day.
     if rule.without_committee:
-        day = OuterRef("held_on")
-        posts = Post.objects.filter(Q(ends_on=None) | Q(ends_on__gte=day), starts_on__lte=day, kind__in=COMMISSIONERS)
-        has_committee = Exists(posts.filter(organization=OuterRef("organization")))
-        fits |= Q(~has_committee, institutions__overlap=list(rule.without_committee))
+        fits |= Q(~has_committee(OuterRef("held_on")), institutions__overlap=list(rule.without_committee))
     records = Activity.objects.active().filter(is_own, fits, ~is_false())
     # A quorum cannot be checked without the number of people expected.
     return records.filter(expected__gt=0) if rule.quorum else records
