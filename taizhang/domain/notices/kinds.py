@@ -102,6 +102,7 @@ class Kind(StrEnum):
     COURSE_INVITATION = "course-invitation"
     COURSE_UNINVITED = "course-uninvited"
     COURSE_PLACE = "course-place"
+    COURSE_REQUEUED = "course-requeued"
     COURSE_CHANGED = "course-changed"
     COURSE_CANCELLED = "course-cancelled"
     COURSE_SHARED = "course-shared"

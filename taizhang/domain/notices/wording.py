@@ -273,6 +273,9 @@ RULES: Mapping[Kind, NoticeRule] = {
     Kind.COURSE_INVITATION: NoticeRule(N_("Invitation to a course"), N_("You are invited to the course “{about}”.")),
     Kind.COURSE_UNINVITED: NoticeRule(N_("Invitation withdrawn"), N_("Your invitation to “{about}” was withdrawn.")),
     Kind.COURSE_PLACE: NoticeRule(N_("Place in a course"), N_("A place in “{about}” has become free. It is yours.")),
+    Kind.COURSE_REQUEUED: NoticeRule(
+        N_("Place in a course"), N_("Your place in “{about}” was given by mistake. You are on the waiting list again.")
+    ),
     Kind.COURSE_CHANGED: NoticeRule(N_("Course changed"), N_("The times or the venue of “{about}” have changed.")),
     Kind.COURSE_CANCELLED: NoticeRule(
         N_("Course cancelled"),

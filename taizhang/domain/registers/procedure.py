@@ -62,10 +62,6 @@ class Procedure:
     def undo_step(self, state: EntryState, taken: StepTaken, by: Actor) -> None:
         """Revert what `apply_step` changed. This is called for every step that counted, even an imported one."""
 
-    def describe_undoing(self, state: EntryState, step: StepDefinition) -> str:
-        """Return what a user must know before undoing `step`, or "". Such a step is undone only on its entry's page."""
-        return ""
-
     def find_day_field(self, state: EntryState, step: StepDefinition) -> FieldDefinition | None:
         """Return the field whose date counts for the step's deadline, or None to use the step's own date."""
         return None

@@ -9,8 +9,12 @@ class LearningConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def provide_receivers(self) -> None:
-        """Connect the signal receivers, and declare what courses are built on."""
+        """Connect the signal receivers, and declare what courses are built on and what they follow."""
+        from taizhang.domain.orgs.tree.followers import FOLLOWERS, Follower
         from taizhang.modules.learning import dependants, receivers  # noqa: F401
+        from taizhang.modules.learning.actions import restoring
+
+        FOLLOWERS["invitations"] = Follower(restoring.read_invitations, restoring.restore_invitations)
 
     def provide_facts(self) -> None:
         """Register course attendance as evidence that can meet duties."""

@@ -221,6 +221,7 @@ VERBS: Mapping[str, StrPromise] = {
     "courses.answer": _("entered answers to invitations"),
     "courses.withdraw": _("withdrew an invitation"),
     "courses.move": _("passed an invitation to the member's new branch"),
+    "courses.restore": _("restored invitations after a change of a branch was undone"),
     "courses.promote": _("freed places for the waiting list"),
     "courses.add-session": _("added a session to a course"),
     "courses.remove-session": _("removed a session of a course"),

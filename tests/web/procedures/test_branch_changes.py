@@ -10,6 +10,7 @@ from django.utils.translation import gettext, override
 from docx import Document
 
 from taizhang.core.actor import system_actor
+from taizhang.core.safeguards.doubts import listen_for_doubts
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.cases.models import Case
@@ -19,6 +20,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.forms.models import Effort
 from taizhang.domain.inspections.visits.models import Visit
 from taizhang.domain.notices.actions.lapses import end_lapsed_grants
+from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.placements import close_organization, merge_organizations
 from taizhang.domain.orgs.models import Group, Membership, Organization, Placement, Post
@@ -33,13 +35,15 @@ from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.steps import take_step, undo_step
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.periods import Period
-from taizhang.modules.learning.actions.invitations import enrol_people
+from taizhang.modules.learning.actions.courses import share_places
+from taizhang.modules.learning.actions.invitations import answer_invitation, enrol_people, invite_people
+from taizhang.modules.learning.models import Answer
 from tests.domain.refusals import refused
 from tests.support.factories import inspections, orgs, registers
 from tests.support.factories.modules import learning
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import actor, browser_of, gathering
-from tests.web.api.programs import new, program_of
+from tests.web.api.programs import key_of, new, program_of
 from tests.web.registers.every_job_helpers import ROWS, User
 from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
 from tests.web.registers.helpers import at
@@ -137,7 +141,6 @@ def test_a_change_is_requested_approved_made_and_undone_without_typing_anything_
         assert all(relief in paper for paper in papers)
     page = read(officer.open(address))
     assert ("现有党员0名" in page) == (change == "founding")
-    assert ("培训名额也不会收回" in page) == (change in ("merger", "closure"))
 
     officer.open(address).send(at("undoing", entry.steps_taken.get(step="changed").pk), {"because": "日期有误"})
     entry.refresh_from_db()
@@ -309,6 +312,29 @@ def test_a_program_that_undoes_the_step_undoes_the_change(town):
     response = program_of(town.street_officer).post(f"registers/steps/{taken.pk}/undoing", body)
     assert response.status_code == 200, response.json()
     assert read_tree() == before
+
+
+def test_undoing_a_merger_returns_course_places_and_asks_about_what_people_lose(town):
+    course = learning.course(town.street, DAY + timedelta(days=10), places=2)
+    share_places(course=course, organization=town.first, places=1, by=SEED)
+    first, waiting = (orgs.person(town.joint).pk for _number in range(2))
+    enrol_people(course=course, people=[first], by=SEED)
+    invite_people(course=course, people=[waiting, town.member.person_id], by=SEED)
+    answer_invitation(invitation=course.invitations.get(person=waiting), answer=Answer.WAITING, by=SEED)
+    key = key_of(town.secretary).key
+    before = list(course.invitations.order_by("pk").values())
+    entry = request(town.first, "merger", "approved", into=town.second.code)
+    taken = make_branch_change(entry=entry, on=DAY, because=REASON, by=SEED)
+    assert course.invitations.get(person=waiting).answer == Answer.ACCEPTED
+
+    doubts = []
+    with listen_for_doubts(doubts.extend):
+        undo_step(step=taken, because="有误", by=SEED)
+    key.refresh_from_db()
+    assert list(course.invitations.order_by("pk").values()) == before
+    assert [doubt.code for doubt in doubts] == ["learning.requeued", "undo.revoked-keys"] and key.revoked_at
+    notices = Notice.objects.filter(person=waiting, kind__in=("course-place", "course-requeued"))
+    assert notices.get().kind == "course-requeued"
 
 
 def test_a_merger_stays_once_the_successor_has_met(town):

@@ -4,6 +4,7 @@ The audit entry of the change lists the rows that it wrote. Undoing restores the
 """
 
 import json
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from hashlib import sha256
@@ -15,13 +16,14 @@ from django.db.models import Q, QuerySet
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
+from taizhang.core.safeguards.doubts import Doubt, report_doubts
 from taizhang.core.undo.obstacles import MOST_NAMED, Obstacle, label_model
 from taizhang.core.undo.row_log import Changes, RowLog, read_stored_rows
 from taizhang.core.undo.undoing import build_built_on_error, undo_changes
 from taizhang.domain.access.actions.grants import restore_lapsed_grants
 from taizhang.domain.access.actions.staffing import change_secretary
 from taizhang.domain.access.authority import Authority
-from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.models import Account, Grant, Key
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.waiting import reopen_closed_offers
 from taizhang.domain.inspections.waiting import restore_cancelled_visits
@@ -31,6 +33,7 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Group, Membership, Office, Organization, Placement, Post
 from taizhang.domain.orgs.signals import tenures_ended, tree_changed
+from taizhang.domain.orgs.tree.followers import list_follower_changes, read_followers, restore_followers
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
 from taizhang.domain.orgs.tree.reorganizations import refuse_locked_change
 from taizhang.domain.procedures.branch_changes.posts import list_ended_posts
@@ -86,12 +89,15 @@ def make_branch_change(*, entry: Entry, on: date, because: str, new: NewBranch |
     posts = [list(post) for post in list_ended_posts(request, on)]
     new_id = uuid7()
     log = _watch_rows(request, new_id)
+    followers = read_followers(by.on)
     _apply(request, on, because, _describe_branch(request, new or NewBranch(), new_id, on, because), by)
     rows = log.list_changes()
+    followed = list_follower_changes(followers, by.on)
     taken = take_step(entry=entry, step=CHANGED, on=on, by=by)
     into_id = request.into.organization_id if request.change is BranchChange.MERGER and request.into else None
     details = {"on": on, "branch_id": request.place.organization_id, "into_id": into_id, "posts": posts}
-    note(Note(MADE, taken.entry, by, details={**details, "rows": rows, "sha256": _hash_added_rows(rows)}))
+    written = {"rows": rows, "followers": followed, "sha256": _hash_added_rows(rows)}
+    note(Note(MADE, taken.entry, by, details={**details, **written}))
     return taken
 
 
@@ -119,22 +125,24 @@ def undo_branch_change(entry: Entry, made: AuditEntry, by: Actor) -> None:
     if Membership._meta.label_lower in rows:
         _refuse_later_rolls(into or place, on, made)
     holders = list(Post.objects.filter(pk__in=_list_added(rows, Post)).values_list("person", flat=True))
-    _restore_rows(rows, made.number, by)
+    _restore_rows(made, by)
     note(Note(UNDONE, entry, by, details={"on": on}, subjects=[place.organization_id]))
     _restore_consequences(place.organization_id, made, by)
     tenures_ended.send(sender=Post, people=holders, by=by)
     tree_changed.send(sender=Placement, by=by)
+    report_doubts(_find_revoked_keys(place.organization_id, made))
 
 
-def _restore_rows(rows: Changes, since: int, by: Actor) -> None:
-    """Undo the `rows` of a change. A new branch is removed last, when it has lost what came to it automatically."""
+def _restore_rows(made: AuditEntry, by: Actor) -> None:
+    """Undo the rows of the change `made`. A new branch is removed last, when it has lost what came to it by itself."""
+    rows, since = made.details["rows"], made.number
     branch_ids = [UUID(key) for key in _list_added(rows, Organization)]
-    if not branch_ids:
-        undo_changes(rows, since)
-        return
     members = list(Membership.objects.filter(organization__in=branch_ids).values_list("person", flat=True))
-    of_branch = {Organization._meta.label_lower, Placement._meta.label_lower}
+    of_branch = {Organization._meta.label_lower, Placement._meta.label_lower} if branch_ids else set()
     undo_changes({label: changes for label, changes in rows.items() if label not in of_branch}, since)
+    restore_followers(made.details.get("followers", {}), by)
+    if not branch_ids:
+        return
     relocate_entries_of(members, by)
     tenures_ended.send(sender=Membership, people=members, by=by)  # What followed the members returns with them.
     delete_settled_duties(branch_ids, by)
@@ -154,6 +162,20 @@ def _restore_consequences(branch_id: UUID, made: AuditEntry, by: Actor) -> None:
             N_("Make a further change instead."),
             code="undo.built-on",
         ) from refusal
+
+
+def _find_revoked_keys(branch_id: UUID, made: AuditEntry) -> Iterator[Doubt]:
+    """Ask about the API keys that ended with the roles in a branch. For safety, a revoked key never works again."""
+    holders = Grant.objects.filter(organization=branch_id).values("person")
+    is_automatic = Q(revoked_at=made.at) | Q(revoked_at__gt=made.at, revoked_by_id__isnull=True)
+    keys = Key.objects.filter(is_automatic, account__person__in=holders)
+    if names := sorted(set(keys.values_list("account__person__name", flat=True))):
+        yield Doubt(
+            N_("This change has revoked the API keys of {names}, and they stay revoked."),
+            N_("Ask them to create new keys."),
+            code="undo.revoked-keys",
+            names=names,
+        )
 
 
 def _require_manager(place: Placement, into: Placement | None, by: Actor) -> None:

@@ -5,8 +5,6 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import date
 from uuid import UUID
 
-from django.utils.translation import gettext
-
 from taizhang.core.actor import Actor
 from taizhang.core.safeguards.doubts import Doubt
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
@@ -14,7 +12,6 @@ from taizhang.domain.procedures.branch_changes.actions import find_made_change, 
 from taizhang.domain.procedures.branch_changes.requests import (
     OBSTACLE,
     REMEDY,
-    BranchChange,
     read_request,
     require_request,
 )
@@ -67,18 +64,6 @@ class BranchChangeProcedure(Procedure):
                 N_("Correct the day of the step, or change the organisation on its page."),
                 code=OBSTACLE,
             )
-
-    def describe_undoing(self, state: EntryState, step: StepDefinition) -> str:
-        """Say what undoing the change does not bring back."""
-        change = state.entry.values.get("change")
-        if step.code != CHANGED or change == BranchChange.FOUNDING:
-            return ""
-        if change in (BranchChange.MERGER, BranchChange.CLOSURE):
-            return gettext(
-                "Undoing does not restore API keys that were revoked with this change, or course places that have "
-                "gone to waiting members."
-            )
-        return gettext("Undoing does not restore API keys that were revoked with this change.")
 
     def address_turns(self, turns: list[Turn], states: Sequence[EntryState], on: date) -> list[Turn]:
         """List an approved change as present work although it has no deadline, because the branch waits for it."""

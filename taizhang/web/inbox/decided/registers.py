@@ -13,7 +13,6 @@ from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, label_openly
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
-from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.steps.refusals import find_refusal
 from taizhang.web.past_decisions import (
@@ -83,8 +82,6 @@ def _find_undoing(act: AuditEntry, state: EntryState, rights: Rights) -> UndoLin
     if taken is None or state.correction or taken not in find_undoable(state):
         return None
     if not (rights.may_take(state.entry, state.definition.steps[taken.step]) or rights.receives_member(state.entry)):
-        return None
-    if find_procedure(state.definition).describe_undoing(state, state.definition.steps[taken.step]):
         return None
     return UndoLink(reverse("registers:undoing", args=[taken.pk]), REGISTER_REASON)
 

@@ -38,7 +38,6 @@ from taizhang.domain.registers.entries.keepers import list_moves
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
-from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.citations import cite
 from taizhang.domain.registers.steps.closures import Closure, list_offices
 from taizhang.domain.registers.steps.handovers import find_protections
@@ -295,10 +294,6 @@ class StepCard:
     def is_in_view(self, step: StepDefinition) -> bool:
         """Check whether a possible step that is not the next one is offered beside that, rather than under “More”."""
         return bool(step.again or step.instead_of)
-
-    def describe_undoing(self, step: StepDefinition) -> str:
-        """Return what the user must know before undoing `step`, or ""."""
-        return find_procedure(self.state.definition).describe_undoing(self.state, step)
 
     def list_retries(self) -> list[Act]:
         """List the links for starting again after an entry was refused or failed. Procedures override this."""
