@@ -19,9 +19,10 @@ from taizhang.domain.forms.cost import SECONDS_PER_INPUT
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
-from taizhang.domain.registers.drafting.cost import LONGEST_CAP_BASIS, DraftCost, estimate_draft_cost
+from taizhang.domain.registers.definitions.reader.files import LONGEST_CAP_BASIS
 from taizhang.domain.registers.drafting.ownership import Fillers
 from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.versions.burden import RegisterCost, estimate_cost
 from taizhang.domain.registers.versions.submitted_drafts import (
     DraftTerms,
     find_returned_terms,
@@ -141,7 +142,7 @@ def describe_draft(request: PageRequest, submission: Submission) -> Decision:
     [decision] = _describe(request, [submission])
     entry, terms = list_rounds(submission)[-1]
     path = find_nearest_place(submission.organization_id, request.today).path
-    cost = estimate_draft_cost(path, Fillers(terms.fillers), len(terms.columns), request.today)
+    cost = estimate_cost(path, Fillers(terms.fillers).kinds, len(terms.columns), request.today)
     form = decision.form
     if form and cost.over_cap:
         fields = TemplateFragment("registers/settings/cap_basis.html", {"max_length": LONGEST_CAP_BASIS})
@@ -155,7 +156,7 @@ def describe_draft(request: PageRequest, submission: Submission) -> Decision:
     )
 
 
-def describe_cost(cost: DraftCost) -> str:
+def describe_cost(cost: RegisterCost) -> str:
     """Return the sentences about the burden of a drafted register, or "" if no lower organisation fills it."""
     if not cost.organizations:
         return ""

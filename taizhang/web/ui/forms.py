@@ -215,7 +215,7 @@ def add_refusal(form: forms.BaseForm, refusal: Refused, field: str | None = None
     if is_number_refusal(refusal):
         names = (bound.name for bound in form.visible_fields())
         field = next((name for name in names if holds_refused_number(name, str(form[name].data), refusal)), field)
-    form.add_error(field, refusal.sentence(gettext))
+    form.add_error(field, forms.ValidationError(refusal.sentence(gettext), code=refusal.code))
 
 
 def clean_form(form: forms.Form) -> Any:

@@ -204,6 +204,7 @@ class RegisterDefinition:
     kept_by: tuple[str, ...]
     # The code of the office that asks for this list, if it is an office's own. Only its area keeps the register.
     issued_by: str
+    cap_basis: str  # The document by which the register may exceed the monthly cap on burden, or "".
     owner_column: str  # The heading of the column that names each row's organisation in imported files, if it is known.
     # The last allowed step, keyed by each kind of organisation that may not take all the steps.
     last_steps: Mapping[str, str]

@@ -19,13 +19,13 @@ from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.definitions.reader.files import parse_definition
-from taizhang.domain.registers.drafting.basis import CODE, TITLE, propose_code, read_basis
-from taizhang.domain.registers.drafting.cost import CAP_BASIS, LONGEST_CAP_BASIS, list_input_labels, refuse_over_cap
+from taizhang.domain.registers.definitions.reader.files import LONGEST_CAP_BASIS, parse_definition
+from taizhang.domain.registers.drafting.basis import CAP_BASIS, CODE, TITLE, propose_code, read_basis
 from taizhang.domain.registers.imports.revisions import may_publish, refuse_revision
 from taizhang.domain.registers.imports.rows import ISSUER, NEW
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.versions import submitted_drafts
+from taizhang.domain.registers.versions.burden import list_input_labels
 from taizhang.domain.registers.versions.submitted_drafts import DraftTerms, find_returned_terms
 from taizhang.domain.reviews.actions.submit import submit
 from taizhang.domain.reviews.actions.transitions import apply_move
@@ -48,7 +48,6 @@ def convert_workbook(
     waiting = ImportRun.objects.select_for_update().get(pk=run.pk)
     waiting.answers |= basis
     waiting.questions = [question for question in waiting.questions if question["key"] not in basis]
-    refuse_over_cap(waiting, by.on)
     waiting.save(update_fields=["answers", "questions"])
     return import_runs.apply_in_transaction(run=waiting, where=where, by=by, fictional=fictional)
 

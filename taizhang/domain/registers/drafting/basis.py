@@ -8,6 +8,7 @@ from taizhang.core.import_questions import Answers
 from taizhang.domain.orgs.spelling import syllables
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.values.validation import TEN_YEARS
+from taizhang.domain.registers.versions.burden import require_near_end
 from taizhang.domain.registers.versions.codes import find_free_code
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.values import read_exact_day
@@ -16,6 +17,7 @@ CODE = "register"
 TITLE = "title"
 DOCUMENT = "document"
 ENDS_ON = "ends_on"
+CAP_BASIS = "cap_basis"
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +29,7 @@ class Basis:
     document: str
     starts_on: date
     ends_on: date
+    cap_basis: str = ""  # The document by which the register may exceed the cap on burden.
     # The reasons for collecting fields that the system seems to know already, keyed by field code.
     reasons: Mapping[str, str] = field(default_factory=dict)
 
@@ -45,7 +48,8 @@ def read_basis(proposed_title: str, answers: Answers, today: date) -> Basis:
         )
     if answers.get(DOCUMENT):  # Until the document is answered, the title is only a proposal.
         _refuse_ended_namesake(title, today)
-    return Basis(code, title, answers.get(DOCUMENT, ""), date(today.year, 1, 1), _read_last_day(answers, today))
+    days = date(today.year, 1, 1), _read_last_day(answers, today)
+    return Basis(code, title, answers.get(DOCUMENT, ""), *days, cap_basis=answers.get(CAP_BASIS, "").strip())
 
 
 def propose_code(title: str) -> str:
@@ -70,8 +74,5 @@ def _read_last_day(answers: Answers, today: date) -> date:
     if not answers.get(ENDS_ON):
         return date(today.year, 12, 31)
     day = read_exact_day(answers[ENDS_ON], today + TEN_YEARS)
-    if not today <= day <= today + TEN_YEARS:
-        rule = N_("A new register cannot end on {day}.")
-        remedy = N_("Choose a day from today on, within ten years.")
-        raise Refused(rule, remedy, code="registers.ends-on", day=day)
+    require_near_end(day, today, earliest=today)
     return day

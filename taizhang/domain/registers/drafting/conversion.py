@@ -22,9 +22,9 @@ from taizhang.domain.registers.columns.columns import DraftColumn, SheetColumn
 from taizhang.domain.registers.columns.evidence import is_numbering
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.definitions.reader.files import parse_definition
-from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, Basis, read_basis
+from taizhang.domain.registers.drafting.basis import CAP_BASIS, CODE, DOCUMENT, Basis, read_basis
 from taizhang.domain.registers.drafting.column_views import offer_choices
-from taizhang.domain.registers.drafting.cost import refuse_over_cap
+from taizhang.domain.registers.drafting.cost import estimate_run_cost
 from taizhang.domain.registers.drafting.definition import LOG, name_columns, write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
 from taizhang.domain.registers.drafting.units import PERCENT, ask_short_days, ask_units
@@ -40,6 +40,7 @@ from taizhang.domain.registers.imports.tables.columns import add_headings
 from taizhang.domain.registers.imports.tables.first_rows import ask_about_headings
 from taizhang.domain.registers.imports.tables.months import MONTH
 from taizhang.domain.registers.imports.tables.reader import read_tables, rekey_table
+from taizhang.domain.registers.versions.burden import refuse_over_cap
 from taizhang.domain.registers.versions.submitted_drafts import select_waiting_runs
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.table import Table
@@ -91,7 +92,8 @@ def _check_draft(run: ImportRun, by: Actor) -> None:
     """Refuse to start the import of an unapproved draft or of one over the cap, so that its file is not lost."""
     if run.answers.get(NEW) and not may_publish(by):
         raise refuse_revision()
-    refuse_over_cap(run, by.on)
+    if not run.answers.get(CAP_BASIS):
+        refuse_over_cap(estimate_run_cost(run, by.on))
 
 
 def read_file(path: Path, today: date, fictional: bool, answers: Answers) -> EntryReading:

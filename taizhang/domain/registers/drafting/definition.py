@@ -38,6 +38,8 @@ def write_definition(draft: Draft, basis: Basis) -> str:
         **_write_key(draft, codes),
         "fields": _write_fields(fields, codes, draft.key),
     }
+    if basis.cap_basis:
+        content["cap_basis"] = basis.cap_basis
     for code, because in basis.reasons.items():
         content["fields"][code]["asked_because"] = because
     if draft.is_sensitive:

@@ -1,5 +1,6 @@
 """Find the office that has issued a register, and so the area whose organisations keep it."""
 
+from collections.abc import Collection
 from datetime import date
 
 from taizhang.domain.orgs.kind_rules import BRANCHES
@@ -32,5 +33,9 @@ def is_asked(place: Placement, definition: RegisterDefinition, issuer: PartyPlac
     """
     if issuer is None or place.path == issuer.path or not place.path.startswith(issuer.path):
         return False
-    branch_kinds = [kind for kind in definition.kept_by if kind in ALL_BRANCHES]
-    return place.kind in (branch_kinds or definition.kept_by)
+    return place.kind in select_asked_kinds(definition.kept_by)
+
+
+def select_asked_kinds(kept_by: Collection[str]) -> Collection[str]:
+    """Select the kinds that are asked to fill a register among those that keep it: the branches, or else all."""
+    return [kind for kind in kept_by if kind in ALL_BRANCHES] or kept_by

@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.reasons import REVIEW_REASON
-from taizhang.domain.registers.drafting.cost import LONGEST_CAP_BASIS
+from taizhang.domain.registers.definitions.reader.files import LONGEST_CAP_BASIS
 from taizhang.domain.registers.drafting.titles import LONGEST_TITLE
 from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.web.ui.forms import DayField

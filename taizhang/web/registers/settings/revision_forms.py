@@ -9,6 +9,7 @@ from django import forms
 from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.domain.registers.definitions.reader.files import LONGEST_CAP_BASIS
 from taizhang.domain.registers.versions.revisions.revisions import Revision, find_delay
 from taizhang.web.registers.settings.column_forms import ColumnSettings
 from taizhang.web.registers.settings.form_rows import NEW, RowForm, count_units, tick
@@ -31,6 +32,10 @@ class RevisionForm(RowForm):
 
     title = forms.CharField(label=_("Name of the register"), max_length=200)
     clause = forms.CharField(label=_("Clause"), max_length=60, required=False)
+    # It is shown only once the changes have been refused for exceeding the cap on burden.
+    cap_basis = forms.CharField(
+        label=_("Document that allows it to be sent over the cap"), max_length=LONGEST_CAP_BASIS, required=False
+    )
     add_label = forms.CharField(
         label=_("Name of the button for a new entry"),
         max_length=40,
@@ -66,6 +71,8 @@ class RevisionForm(RowForm):
         revision = self._revision
         data = self.cleaned_data
         revision.describe(**{name: data[name] for name in ("title", "document", "clause", "ends_on")})
+        if data["cap_basis"]:
+            revision.set_cap_basis(data["cap_basis"])
         revision.brings_kept_entries = self.read(self.kept).get("follow", False)
         self.columns.revise(revision)
         self.rates.revise(revision)

@@ -16,8 +16,7 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.tree.past_places import find_nearest_place
 from taizhang.domain.registers.drafting.actions import approve_draft, return_draft, withdraw_draft
-from taizhang.domain.registers.drafting.basis import CODE
-from taizhang.domain.registers.drafting.cost import CAP_BASIS
+from taizhang.domain.registers.drafting.basis import CAP_BASIS, CODE
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.versions.submitted_drafts import select_drafts
 from taizhang.domain.reviews.models import Submission, find_return

@@ -18,8 +18,8 @@ from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.actions import convert_workbook, submit_draft
-from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, ENDS_ON, TITLE, propose_code
-from taizhang.domain.registers.drafting.cost import CAP_BASIS, estimate_run_cost
+from taizhang.domain.registers.drafting.basis import CAP_BASIS, CODE, DOCUMENT, ENDS_ON, TITLE, propose_code
+from taizhang.domain.registers.drafting.cost import estimate_run_cost
 from taizhang.domain.registers.drafting.ownership import COMMITTEES
 from taizhang.domain.registers.drafting.titles import name_list
 from taizhang.domain.registers.imports.rows import ISSUER, NEW

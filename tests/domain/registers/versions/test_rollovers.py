@@ -193,7 +193,7 @@ def test_a_new_register_cannot_have_the_name_of_one_that_has_ended(office):
 def test_a_supplied_register_takes_the_year_of_its_adoption():
     by = at(2026, 6, 1)
     supplied = load_definition(REGISTERS / "annual-targets.yaml")
-    store_register(define(version=supplied.version))  # another register, which ends in 2030
+    store_register(define(version=supplied.version))  # another register, which ends in 2027
     own = parse_definition(supplied.text.replace("牵头单位", "责任单位").encode(), "own")
     assert (date_supplied(supplied, SEED.on), date_supplied(own, by.on)) == (supplied, own)
     register = publish_register(definition=date_supplied(supplied, by.on), by=by)

@@ -7,7 +7,7 @@ register: {code}
 version: {version}
 title: {{zh: 试用台账}}
 basis: {{document: 试用办法}}
-valid: {{from: 2018-01-01, to: 2030-12-31}}
+valid: {{from: 2018-01-01, to: 2027-12-31}}
 of: organization
 kept_by: [street, community, branch]
 key: {key}

@@ -15,12 +15,16 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry
+from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import workbook
+from tests.domain.registers.stored_rows import store_register
 from tests.support.factories.orgs import SEED, organization
+from tests.support.factories.register_examples.definitions import define
 from tests.support.scenarios.district import actor, browser_of, read_to_do
 from tests.web.registers.helpers import at, drop, read
 
@@ -44,6 +48,11 @@ def answer(client, key: str, value: str) -> str:
 
 def submit(client, **changes):
     return client.post(at("draft", last_run().pk), BASIS | changes, follow=True)
+
+
+def publish_text(client, text: str) -> str:
+    response = client.post(at("publication"), {"text": text, "publish": "1"}, follow=True)
+    return " ".join(html.fromstring(response.text).xpath("//main//li/text()"))
 
 
 def list_owners() -> dict[str, str]:
@@ -213,6 +222,17 @@ def test_a_list_over_the_cap_is_published_only_with_the_district_s_document(town
     assert Register.objects.count() == 1
     submit(district, title="活动室", cap_basis="区委6号文")
     assert Register.objects.count() == 2
+
+    text = define().text
+    assert "将达31分钟" in publish_text(district, text)
+    assert "2029" in publish_text(district, text.replace("2027-12-31", "2029-12-31") + "cap_basis: 区委7号文\n")
+    assert Register.objects.count() == 2
+    publish_text(district, text + "cap_basis: 区委7号文\n")
+    assert {row.definition.cap_basis for row in Register.objects.all()} == {"区委5号文", "区委6号文", "区委7号文"}
+    store_register(define(code="older"))
+    assert 'name="cap_basis"' not in district.get(at("settings", "older")).text
+    with refused("burden.over-cap"):
+        publish_register(definition=define("seats: {type: whole, label: {zh: 座位}}", code="older", version=2), by=SEED)
 
 
 def test_a_withdrawn_or_returned_draft_publishes_nothing_and_can_be_corrected(town):

@@ -10,6 +10,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.core.rule_files.versions import find_published, require_highest_number
 from taizhang.core.rule_files.wording import Wording
+from taizhang.domain.orgs.advisory_locks import is_previewing
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
 from taizhang.domain.registers.actions.versions.announcement import announce_register
 from taizhang.domain.registers.actions.versions.succession import move_entries_to_version
@@ -26,6 +27,7 @@ from taizhang.domain.registers.models import (
     StepTaken,
 )
 from taizhang.domain.registers.values.stored_forms import has_cell
+from taizhang.domain.registers.versions.burden import require_bearable
 from taizhang.domain.registers.versions.codes import find_free_code
 from taizhang.domain.registers.versions.repetition import (
     find_live_registers,
@@ -80,8 +82,7 @@ def _find_lost_logs(rows: EntryQuerySet, definition: RegisterDefinition) -> tupl
 
 def _find_hidden_fields(rows: EntryQuerySet, definition: RegisterDefinition) -> tuple[Wording, ...]:
     """Return the labels of the latest version's fields that hold values but are missing from `definition`."""
-    latest = Register.objects.filter(code=definition.code).order_by("-version").first()
-    earlier = latest.readable if latest else None
+    earlier = _find_latest(definition.code)
     if earlier is None:
         return ()
     labels = {field.label.zh for field in definition.fields.values()}
@@ -113,12 +114,15 @@ def publish_version(definition: RegisterDefinition, succession: Succession | Non
 
     `succession` says which entries move. If it is None, all stay on their versions. Call this within an action.
     """
-    _refuse_other_list(definition)
+    earlier = _find_latest(definition.code)
+    _refuse_other_list(definition, earlier)
     require_highest_number(Register.objects.all(), definition, code="registers.version")
     _refuse_figures(definition, by.on)
     _refuse_unknown_links(definition)
     _refuse_unknown_issuer(definition, by.on)
     refuse_repeated(definition, by.on)
+    if not is_previewing():  # The page of a draft shows its cost, and asks for the document.
+        require_bearable(definition, earlier, by.on)
     count = Entry.objects.of(definition.code).active().count()
     if succession:
         refuse_losses(succession)
@@ -205,10 +209,13 @@ def _create_register(definition: RegisterDefinition, by: Actor) -> Register:
     )
 
 
-def _refuse_other_list(definition: RegisterDefinition) -> None:
-    """Refuse a definition that reuses the code of an unrelated register."""
-    latest = Register.objects.filter(code=definition.code).order_by("-version").first()
-    earlier = latest.readable if latest else None
+def _find_latest(code: str) -> RegisterDefinition | None:
+    latest = Register.objects.filter(code=code).order_by("-version").first()
+    return latest.readable if latest else None
+
+
+def _refuse_other_list(definition: RegisterDefinition, earlier: RegisterDefinition | None) -> None:
+    """Refuse a definition that reuses the code of an unrelated register, whose latest version is `earlier`."""
     if earlier is not None and not is_next_version(definition, earlier):
         raise Refused(
             N_(

@@ -68,9 +68,11 @@ FIGURE = re.compile(r"[a-z_]+\.[a-z_]+")
 CUT = re.compile(r"""\b(\w+):\s+[^\s"{\[][^,{}]*,(?!\s*[\w"]+\s*:)""")
 ORGANIZATION = "organization"
 PERSON = "person"
+LONGEST_CAP_BASIS = 300
 REQUIRED = ("register", "version", "title", "basis", "valid", "of", "kept_by", "fields")
 OPTIONAL = (
     "issued_by",
+    "cap_basis",
     "owner_column",
     "key",
     "period",
@@ -201,6 +203,7 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
         of_person=root.at("of").choice((ORGANIZATION, PERSON)) == PERSON,
         kept_by=root.at("kept_by").choices(KINDS),
         issued_by=root.at("issued_by").text(40) if root.at("issued_by").given else "",
+        cap_basis=root.at("cap_basis").text(LONGEST_CAP_BASIS) if root.at("cap_basis").given else "",
         owner_column=root.at("owner_column").text(200) if root.at("owner_column").given else "",
         last_steps=_read_last_steps(root.at("last_steps"), steps),
         sensitive=read_flag(root.at("sensitive")),

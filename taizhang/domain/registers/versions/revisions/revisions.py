@@ -72,6 +72,10 @@ class Revision(StepRevision):
         if day != self.earlier.ends_on:
             self._content["valid"]["to"] = day.isoformat()
 
+    def set_cap_basis(self, document: str) -> None:
+        """Name the document by which the register may exceed the monthly cap on burden."""
+        self._content["cap_basis"] = document
+
     def set_add_label(self, label: str) -> None:
         """Set the label of the button that adds an entry. An empty label restores the default."""
         set_or_remove(self._content, "add_label", label and {"zh": label})
