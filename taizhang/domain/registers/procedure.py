@@ -42,6 +42,8 @@ class Procedure:
     A subclass overrides what it needs, and keeps no state.
     """
 
+    is_prompt = False  # Whether a step that another organisation awaits should be taken soon, whatever its deadline.
+
     def serves(self, definition: RegisterDefinition) -> bool:
         """Check whether a register needs this procedure, by looking only at its definition."""
         return True

@@ -18,6 +18,7 @@ from taizhang.web.ui.menus.badge import read_list_state, remember_badge
 from taizhang.web.ui.pages import PageRequest
 
 LISTED = (Section.ALERT, Section.WAITING, Section.OTHERS, Section.NEWS)
+HOME_LINES = 6  # The lines of the to-do list that an office's home page shows.
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +54,8 @@ class Inbox:
     @property
     def context(self) -> dict[str, object]:
         """The template context with the current lines, the later lines, the news and the to-do count."""
-        return {"to_do": self.lines, "later": self.later, "news": self.news, "to_do_count": self.count}
+        lists = {"to_do": self.lines, "later": self.later, "news": self.news}
+        return {**lists, "to_do_count": self.count, "home_lines": HOME_LINES}
 
     def update_badge(self, response: HttpResponse) -> HttpResponse:
         """Store the to-do count with `response` for the badge on later pages, unless the count must not be cached."""
@@ -108,7 +110,22 @@ def _list_current_lines(lines: Sequence[ToDo], desks: Sequence[Desk], on: date) 
     current = [line for line in lines if line.is_current(on)]
     if any(desk.view is DeskView.OWN for desk in desks):
         return put_overdue_first(current, on)
-    return sorted(current, key=lambda line: not line.is_late(on))
+    return show_prompt_work(sorted(current, key=lambda line: not line.is_late(on)))
+
+
+def show_prompt_work(lines: Sequence[ToDo]) -> list[ToDo]:
+    """Move the first prompt line of each subject up into the lines of an office's home page, however long the list is.
+
+    Lines with the same icon have the same subject.
+    """
+    firsts: dict[str, int] = {}
+    for position, line in enumerate(lines):
+        if line.is_prompt:
+            firsts.setdefault(line.icon, position)
+    others = [position for position in range(len(lines)) if position not in firsts.values()]
+    room = HOME_LINES - len(firsts)
+    shown = sorted([*others[:room], *firsts.values()])
+    return [lines[position] for position in (*shown, *others[room:])]
 
 
 def drop_repeated(lines: Iterable[ToDo]) -> Iterator[ToDo]:

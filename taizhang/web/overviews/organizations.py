@@ -43,7 +43,7 @@ from taizhang.domain.orgs.names import BY_NAME, find_child_placements
 from taizhang.domain.orgs.tree.successions import find_ended_around
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
-from taizhang.web.additions import organization_page, read_lines
+from taizhang.web.additions import organization_page, read_groups
 from taizhang.web.duties.labels import DutyDetail, LightDetail, describe_duty, group_backlog
 from taizhang.web.ledger.grid.months import build_year
 from taizhang.web.orgs.acts import build_phone_url, list_acts, offer_finding, select_act_columns
@@ -57,6 +57,7 @@ from taizhang.web.orgs.context import (
     visible_light_day,
 )
 from taizhang.web.orgs.late_reviews import list_late_reviews
+from taizhang.web.procedures.branch_changes.pages import offer_request
 from taizhang.web.ui.areas import sees_area
 from taizhang.web.ui.lists.paging import slice_rows
 from taizhang.web.ui.page_names import get_page_name
@@ -130,7 +131,8 @@ def organization(request: PageRequest, code: str) -> HttpResponse:
         [] if holds_grant_at(request, place) else list_acts(request, glance) + offer_finding(request, glance)
     )
     context["phone_url"] = build_phone_url(place.organization.contact_phone)
-    context["added"] = read_lines(organization_page.collect(request, place))
+    additions = organization_page.collect(request, place)
+    context["added"], context["requests"] = read_groups([additions, offer_request(request, place)])
     ended = find_ended_around(place.organization_id, request.on) if glance.has_ended_around and is_whole else ()
     context["ended_around"] = [(row, link_if_readable(request, row)) for row in ended]
     return render_page(request, "orgs/overview.html", context)

@@ -14,6 +14,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import EntryQuerySet, Register
 from taizhang.domain.registers.procedure import find_part
+from taizhang.web.additions import Act
 from taizhang.web.registers.entries.forms import ChangeForm
 from taizhang.web.registers.entries.step_card import StepCard
 from taizhang.web.registers.lists.selection import EntrySelection
@@ -87,6 +88,10 @@ class ProcedurePages:
     def read_cell(self, key: str, state: EntryState) -> str | None:
         """Return an entry's exported cell for a column `key` that the procedure added, or else None."""
         return None
+
+    def list_other_papers(self, request: PageRequest, state: EntryState) -> list[Act]:
+        """List the Word files of other pages that belong among an entry's papers."""
+        return []
 
     def offers_word_forms(self, request: PageRequest, state: EntryState) -> bool:
         """Check whether the entry's page offers the user the Word forms that offices have uploaded."""

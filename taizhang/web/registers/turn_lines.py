@@ -25,6 +25,7 @@ from taizhang.domain.registers.calculation.gaps import CLOSING_DAYS
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.sentences import name_task
 from taizhang.domain.registers.turns.filters import LATER, NOW, RETURNS, REVIEWS
 from taizhang.domain.registers.turns.news import SEALED_REASON
@@ -147,7 +148,7 @@ def describe_single(
             whole_list=whole_list,
         )
         line = replace(line, decide=decide)
-    return _schedule(line, task, on)
+    return _schedule(line, task, definition, on)
 
 
 def _write_remark(task: SingleTask, *, is_sealed: bool) -> str:
@@ -182,7 +183,7 @@ def describe_shared(task: SharedTask, definition: RegisterDefinition, on: date) 
     address = reverse("registers:entries", args=[definition.code], query=query)
     what = begin_with_verb(_name_verb(task, definition), subject)
     line = ToDo(what, late or alerts, address, ICON, _name_button(task, definition), has_verb=True)
-    return _schedule(line, task, on)
+    return _schedule(line, task, definition, on)
 
 
 def _describe_reports(task: SharedTask, definition: RegisterDefinition, latest: Period) -> ToDo:
@@ -202,11 +203,12 @@ def _describe_reports(task: SharedTask, definition: RegisterDefinition, latest: 
     return ToDo(what, note % {"count": task.count}, address, ICON, gettext("Fill in"))
 
 
-def _schedule(line: ToDo, task: Task, on: date) -> ToDo:
+def _schedule(line: ToDo, task: Task, definition: RegisterDefinition, on: date) -> ToDo:
     """Return the to-do item `line` with the deadline and urgency of `task`.
 
     A task that is to be done now stays in the current section of the list, even if its deadline is far off.
     """
+    line = replace(line, is_prompt=task.is_awaited and find_procedure(definition).is_prompt)
     if task.last_on is None:
         if task.is_due:
             return replace(line, urgent=task.is_awaited)

@@ -22,7 +22,7 @@ from taizhang.domain.records.entries.entry import DecisionEntry
 from taizhang.domain.records.planning import PlanEntry
 from taizhang.kernel.ids import uuid7
 from taizhang.web.additions import ToDo
-from taizhang.web.home.inbox import sort_by_day
+from taizhang.web.home.inbox import show_prompt_work, sort_by_day
 from tests.support.factories import burden, cases, inspections, notices
 from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.web.cast import hold
@@ -184,3 +184,9 @@ def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_i
     assert len([title for title in titles if title.startswith("审核：")]) == 1
     assert titles.count(f"答复：{case.subject}") == 1
     assert browser.get("/inbox/?view=messages").text.count("六月提示") == 1
+
+
+def test_an_office_sees_one_prompt_line_of_each_subject_on_its_home_page():
+    lines = [ToDo(str(number), "", "", "list") for number in range(8)]
+    lines += [ToDo(what, "", "", icon, is_prompt=True) for what, icon in ("aa", "ba", "cc")]
+    assert "".join(line.what for line in show_prompt_work(lines)) == "0123ac4567b"

@@ -115,7 +115,8 @@ def test_a_change_is_requested_approved_made_and_undone_without_typing_anything_
     requester = User(town.secretary) if branch == town.first else officer
 
     form = at("new", CODE)
-    address = requester.open(f"{form}?change={change}").send(
+    [offered] = requester.open(f"/organizations/{branch.code}/").page.xpath(f"//a[starts-with(@href, '{form}')]/@href")
+    address = requester.open(f"{offered}&change={change}").send(
         form, {"organization": branch.code, "reason": REASON, **values}
     )
     entry = Entry.objects.of(CODE).get()
@@ -141,6 +142,10 @@ def test_a_change_is_requested_approved_made_and_undone_without_typing_anything_
         assert all(relief in paper for paper in papers)
     page = read(officer.open(address))
     assert ("现有党员0名" in page) == (change == "founding")
+    assert "修改或撤销 · 办理变更" in page
+    handovers = officer.page.xpath("//main//a[contains(@href, '/handover.')]/@href")
+    assert bool(handovers) == (change in ("merger", "closure", "appointment"))
+    assert all(officer.client.get(handover).status_code == 200 for handover in handovers[:1])
 
     officer.open(address).send(at("undoing", entry.steps_taken.get(step="changed").pk), {"because": "日期有误"})
     entry.refresh_from_db()

@@ -39,6 +39,8 @@ SUBSTANCE = frozenset({"branch", "change", "new_name", "formal_count", "moving",
 class BranchChangeProcedure(Procedure):
     """The procedure whose last step counts only once the tree shows the change. `make_branch_change` does both."""
 
+    is_prompt = True
+
     def serves(self, definition: RegisterDefinition) -> bool:
         return is_about_branch_changes(definition)
 

@@ -98,7 +98,8 @@ def _describe_below(is_district: bool, on: date, rows: list[TenureBelow]) -> Ite
         yield ToDo(title, gettext("Each has an election under way."), url, "people", section=Section.OTHERS)
     else:
         action = gettext("See who they are")
-        yield ToDo(title, gettext("Fill the vacancy promptly"), url, "people", action, can_wait=is_district)
+        line = ToDo(title, gettext("Fill the vacancy promptly"), url, "people", action)
+        yield replace(line, can_wait=is_district, is_prompt=not is_district)
 
 
 def _describe_own(place: Placement, on: date, rows: list[TenureRow]) -> Iterator[ToDo]:

@@ -1,6 +1,6 @@
 """The register pages of requests for changes of branches."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -11,6 +11,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.procedures.branch_changes.posts import describe_ended_posts, list_ended_posts
 from taizhang.domain.procedures.branch_changes.requests import (
@@ -20,15 +21,21 @@ from taizhang.domain.procedures.branch_changes.requests import (
     ChangeRequest,
     read_request,
 )
-from taizhang.domain.registers.definitions.branch_changes import CHANGED, REFUSED, WITHDRAWN
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.branch_changes import APPROVED, CHANGED, REFUSED, WITHDRAWN
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import Register
+from taizhang.web.additions import Act, Addition, Counted, Lookup, ToDo
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.procedures.branch_changes.forms import RequestCorrectionForm, RequestForm
 from taizhang.web.registers.entries.step_card import Facts, StepCard
 from taizhang.web.registers.procedure_pages import Includes, ProcedurePages
 from taizhang.web.registers.views.entries import handle_entry_form
 from taizhang.web.ui.http import refusal_sentence
 from taizhang.web.ui.pages import PageRequest
+
+CODE = "branch-changes"
+HANDED_OVER = (BranchChange.MERGER, BranchChange.CLOSURE, BranchChange.APPOINTMENT)  # A secretary leaves the post.
 
 
 class Reminder(NamedTuple):
@@ -129,6 +136,17 @@ class BranchChangePages(ProcedurePages):
     card_class = BranchChangeCard
     change_form_class = RequestCorrectionForm
 
+    def list_other_papers(self, request: PageRequest, state: EntryState) -> list[Act]:
+        """Link the branch's handover list once a change is approved with which its secretary leaves."""
+        values = state.entry.values
+        if values.get("change") not in HANDED_OVER or APPROVED not in state.taken or WITHDRAWN in state.taken:
+            return []
+        code = values["branch"]
+        place = Placement.objects.filter(organization__code=code, kind__in=BRANCHES).order_by("starts_on").last()
+        if place is None or not has_permission_over(request, Permission.PEOPLE_VIEW, place):
+            return []
+        return [Act(gettext("Handover list"), reverse("archives:handover_file", args=[code, "docx"]))]
+
     def handle_new_entry(
         self, request: PageRequest, register: Register, keepers: Sequence[tuple[str, str]]
     ) -> HttpResponse | None:
@@ -146,3 +164,18 @@ class BranchChangePages(ProcedurePages):
         change = next((change for change in changes if change == asked), changes[0])
         form = RequestForm(request, register.definition, requesters[change], change, changes)
         return handle_entry_form(request, register, form)
+
+
+def offer_request(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Yield the link from an organisation's page to a new request, if the register is in use and the user may ask."""
+    changes = [change for change, kinds in REQUESTERS.items() if place.kind in kinds]
+    is_current = request.on == request.today and place.holds(request.today)
+    if not (changes and is_current and has_permission_over(request, Permission.REGISTERS_WRITE, place)):
+        return
+    if place.kind in BRANCHES:
+        label = gettext("Request a split, merger, closure or new secretary")
+    else:
+        label = gettext("Request a new branch or another change")
+    url = reverse("registers:new", args=[CODE], query={"organization": place.organization.code})
+    versions = Register.objects.on(request.today).filter(code=CODE)
+    yield Lookup(versions, Counted, lambda rows: [ToDo(label, "", url, "plus")] if rows else [])

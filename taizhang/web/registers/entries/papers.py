@@ -108,6 +108,7 @@ def _list_links(request: PageRequest, state: EntryState) -> list[PaperLink]:
     forms = list_entry_forms(request, state)
     return [
         *papers,
+        *(PaperLink(act.label, act.url, "") for act in find_pages(state.definition).list_other_papers(request, state)),
         *(PaperLink(form.name, _build_address(request, state, form=form.key), form.office) for form in forms),
     ]
 
