@@ -170,6 +170,8 @@ def test_the_office_above_decides_among_its_reviews_and_can_withdraw(cast, signe
     street = signed_in("street_officer")
 
     assert "名党员中4人不计入应到" in street.get("/inbox/?kind=exemptions").text
+    [share] = street.get("/api/v1/exempt-shares").json()["items"]
+    assert (share["organization"], share["exempt"]) == ("HJ1", 4)
     street.post("/reviews/exemptions/HJ1/decision/", {"verdict": "refuse", "because": "均在岗", "exempt": "4"})
     assert Notice.objects.filter(person=cast.secretary.person_id, kind="exemptions-refused").exists()
     assert "上级已退回（均在岗）" in secretary.get(f"/people/{last.pk}/").text
