@@ -21,7 +21,7 @@ MOST_MISSING = 0.6  # The largest share of a question's characters that a text m
 SATURATION = 1.2
 LENGTH_DISCOUNT = 0.6
 FILLER_WEIGHT = 0.3  # The weight of a pair with a stop word. Such a word can be part of a term, as in "ask for leave".
-LEAST_SHARE = 0.35  # The share of the best text's score that another text needs.
+LEAST_SHARE = 0.15  # The share of the best text's score that another text needs.
 
 
 class Text(NamedTuple):
