@@ -14,7 +14,7 @@ from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.periods import Period
-from tests.journeys.simulation.model import ONE_DAY, Branch, Matter, Member
+from tests.journeys.simulation.model import ONE_DAY, Branch, Guest, Matter, Member, StreetList
 from tests.journeys.simulation.users import User
 
 TOP = "410103"
@@ -82,6 +82,8 @@ class District:
     unadmitted: dict[UUID, Member] = field(default_factory=dict)  # their admissions were undone
     imported_departures: dict[UUID, UUID] = field(default_factory=dict)  # the member of each import
     matters: dict[UUID, Matter] = field(default_factory=dict)  # on which villages vote
+    lists: dict[UUID, StreetList] = field(default_factory=dict)
+    guests: dict[UUID, Guest] = field(default_factory=dict)
     open_pages: dict[UUID, OpenPage] = field(default_factory=dict)
 
     @property

@@ -27,6 +27,7 @@ from tests.journeys.simulation.checks import (
     decisions,
     indicators,
     laws,
+    lists,
     locks,
     outcomes,
     pages,
@@ -60,6 +61,8 @@ AFTER_EACH_MONTH = (
     balances.check_return,
     waiting.check_notices,
     laws.check_dependants,
+    lists.check_lists,
+    lists.check_guests,
     *AFTER_EACH_MATTER,
 )
 # These checks request pages or count day by day. They take turns, so that most of the time goes to events.

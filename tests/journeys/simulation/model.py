@@ -53,6 +53,27 @@ class Branch:
 
 
 @dataclass
+class StreetList:
+    """A list that a street has drafted from the import `pk`, with the code of the branch of each row."""
+
+    pk: UUID
+    street: str
+    title: str
+    ends_on: date
+    rows: dict[str, str]
+    state: str = "draft"  # or "waiting", "published" or "withdrawn"
+
+
+@dataclass
+class Guest:
+    """The entry of a member from elsewhere who takes part in a branch."""
+
+    pk: UUID
+    branch: str
+    is_here: bool = True
+
+
+@dataclass
 class Member:
     """One record of a person. `person` is the product's row, which the model only hands to the actions."""
 

@@ -16,6 +16,7 @@ MONTHLY = ("record_gathering", "collect_dues", "approve_records")  # No seed swi
 FREQUENCIES = (0, 0, 0.3, 0.3, 0.5, 0.5, 2)  # A seed multiplies the usual frequency of each kind by one of these.
 OF_PROCEDURES = (".admissions", ".transfers")  # modules of events
 OF_OUTCOMES = (".outcomes",)
+OF_LISTS = (".lists",)
 OF_MATTERS = (".matters",)
 OF_OVERLAPS = (".overlaps", ".results", ".round_trips")
 STORY_TURNS = (True, True, False)  # A story takes these turns, so two consecutive seeds have all stories.
@@ -41,7 +42,7 @@ class Script:
 
 def list_toured_events() -> list[str]:
     """List the kinds of the tour. The others need each other, so their own tests order them."""
-    others = OF_PROCEDURES + OF_OUTCOMES + OF_MATTERS + OF_OVERLAPS
+    others = OF_PROCEDURES + OF_OUTCOMES + OF_MATTERS + OF_OVERLAPS + OF_LISTS
     return [name for name, event in load_events().items() if not event.is_of(others)]
 
 

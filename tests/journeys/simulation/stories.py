@@ -71,6 +71,9 @@ STORIES = (
     "add_project take_step return_step revise_project press_open_pages confirm_project_step",
     "add_project remove_project",
     "propose_matter vote_on_matter undo_vote vote_on_matter revise_proposed_amount publish_resolution change_amount",
+    "submit_list return_list submit_list_again withdraw_list submit_list_again approve_list add_row_to_list "
+    "add_row_to_list 40 withdraw_published_list",
+    "register_guest register_guest merge_branches see_off_guest issue_certificate leave issue_certificate",
 )
 
 
