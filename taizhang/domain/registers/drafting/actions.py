@@ -29,7 +29,7 @@ from taizhang.domain.registers.versions.burden import list_input_labels
 from taizhang.domain.registers.versions.submitted_drafts import DraftTerms, find_returned_terms
 from taizhang.domain.reviews.actions.submit import submit
 from taizhang.domain.reviews.actions.transitions import apply_move
-from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.models import Submission, find_return
 from taizhang.domain.reviews.resubmissions import require_change_or_reply
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
@@ -73,6 +73,7 @@ def submit_draft(*, run: ImportRun, basis: Answers, reply: str = "", where: Impo
     terms = _read_terms(run, by)
     run.save(update_fields=["answers", "questions"])
 
+    returned = find_return(submitted_drafts.select_drafts().filter(subject_id=run.pk).first())
     district = Placement.objects.on(by.on).get(parent=None, path__in=(*trees.above(office.path), office.path))
     submission = submit(
         subject_kind=submitted_drafts.SUBJECT,
@@ -83,7 +84,8 @@ def submit_draft(*, run: ImportRun, basis: Answers, reply: str = "", where: Impo
         by=by,
     )
     reply = REVIEW_REASON.clean(reply)
-    require_change_or_reply(is_changed=terms != find_returned_terms(submission), reply=reply)
+    if returned:
+        require_change_or_reply(is_changed=terms != find_returned_terms(submission), reply=reply)
     details = {"terms": asdict(terms)} | ({"because": reply} if reply else {})
     note(Note(submitted_drafts.SUBMITTED, submission, by, details=details))
     return submission
