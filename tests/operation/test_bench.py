@@ -18,16 +18,19 @@ from tests.support import databases
 from tests.support.factories import inspections
 from tests.support.scenarios import people
 from tests.support.scenarios.district import browser_of, district, gathering
+from tests.support.site_routes import addresses
 from tests.support.sources import ROOT
 from tools.bench import __main__ as bench
-from tools.bench import report, users
+from tools.bench import page_timer, report, users
 from tools.bench.districts import district_copies
 from tools.bench.load import activity_day, concurrent_users, http_load, theme_day
 from tools.bench.load.later_parts import HTMX, list_later_parts, read_fields
 from tools.bench.measurements import Figure
 from tools.bench.operation import command_start, first_start, maintenance, server_start
 from tools.bench.page_times import five_years, pages
+from tools.bench.routes import list_routes
 from tools.bench.timing import interleaved
+from tools.bench.waiting import crawl, labels, waits
 
 pytestmark = pytest.mark.slow
 
@@ -213,11 +216,45 @@ def test_only_the_slowest_pages_are_repeated_and_only_the_demo_has_a_target():
         def ask(self, verb: str, _username: str, address: str) -> float:
             return {"first": cold, "visit": cached, "user_cost": {address: [0]}}[verb][address].pop(0)
 
-    measurement = pages.measure(Site(), {address: ("", address) for address in cold}, is_cold_only=False)
+    measurement = pages.measure(Site(), {address: ("", address) for address in cold})
     assert measurement.cold == {"/once/": 120, "/slow/": 1150, "part:/fast/": 300}
     assert measurement.cached == {"/once/": 40, "/slow/": 80}
     figures = [*pages.list_figures(measurement, "the demo", 1000), *pages.list_figures(measurement, "ten", None)]
     assert [figure.missed for figure in figures] == [False, True, False, False]
+
+
+def test_the_benchmarks_know_every_route_that_can_be_read():
+    readable = {route.name for route in addresses() if route.gate and "GET" in route.gate.methods}
+    assert {route.name for route in list_routes()} == readable - {"api:nowhere"}
+
+
+def test_a_route_is_timed_with_its_exports_and_each_filter_and_one_without_a_subject_is_named(db, monkeypatch):
+    cast = district()
+    gathering(cast)
+    browser = browser_of(cast.street_officer)
+    monkeypatch.setattr(page_timer, "_browser", lambda _username: browser)
+    monkeypatch.setattr(crawl, "list_usernames", lambda: ["clerk"])
+    record, election = "/api/v1/activities/<uuid:key>", "/elections/<uuid:key>/"
+    chosen = ("/people/", "/api/v1/elections", record, election)
+    found = crawl.Crawl(route for route in list_routes() if route.address in chosen)
+    found.run()
+    visited = Counter(visit.address for visit in found.visits)
+    assert visited[labels.ROSTER] == visited["/people/?format=print"] == visited["/people/?sex=1"] == 1
+    assert "/people/?sex=2" not in visited and "/api/v1/elections?on=2018-04-16" in visited
+    assert ([route.address for route in found.list_unreached()], found.failures) == ([election], [])
+
+
+def test_a_wait_has_a_target_in_the_demo_and_is_compared_in_the_district_that_its_ratio_names():
+    def build(roster: float, publishing: float) -> waits.Waits:
+        step = waits.Wait(publishing, scenario="scenarios.begin_month")
+        return {labels.ROSTER: waits.Wait(roster), labels.LEDGER: waits.Wait(0.1), labels.PUBLISHING: step}
+
+    ours = {"demo": build(2, 0.9), "tenfold": build(30, 9)}
+    theirs = {"demo": build(8, 1), "tenfold": {labels.PUBLISHING: waits.Wait(10)}}
+    assert [figure.what for figure in waits.list_times(ours["demo"]) if figure.missed] == [labels.ROSTER]
+    assert [figure.value for figure in waits.list_growth(*ours.values())] == [15, 10, 1]
+    ratios = [figure for figure in waits.compare(ours, theirs, "5a591e2c") if "ratio" in figure.what]
+    assert [(figure.value, figure.missed) for figure in ratios] == [(0.25, False), (1, True), (0.9, True), (0.9, False)]
 
 
 def test_only_a_hash_is_accepted_as_the_earlier_commit(monkeypatch):

@@ -34,7 +34,6 @@ FOLDER = Path(__file__).parent
 ROOT = FOLDER.parents[1]
 INSIDE = "--inside"
 JSON = "--json"
-COLD = "--cold"  # measures pages only with empty caches
 MINUTES = "--minutes"  # the time in which the activity day is played
 AGAINST = "--against"  # an earlier commit, which is measured in the same run
 FEWEST_MINUTES = 3  # Any faster, the secretaries would reach the limit of sign-ins from one address.
@@ -77,7 +76,7 @@ def main(words: list[str]) -> int:
 
 def read_names(words: list[str]) -> list[str]:
     """Return the names of the benchmarks that are asked for, or else all."""
-    names = [word.replace("-", "_") for word in words if word not in {JSON, COLD}]
+    names = [word.replace("-", "_") for word in words if word != JSON]
     known = benchmarks()
     if unknown := [name for name in names if name not in known]:
         raise ValueError(f"There is no benchmark {', '.join(unknown)}. There are: {', '.join(known)}.")
@@ -119,9 +118,7 @@ def run_all(names: list[str], *options: str) -> Outcome:
 
 
 def export_options(words: list[str]) -> list[str]:
-    """Pass the options on to the benchmarks in the environment, and remove those that have a value."""
-    if COLD in words:
-        os.environ["BENCH_COLD"] = "1"
+    """Pass the options that have a value on to the benchmarks in the environment, and return the other words."""
     if MINUTES in words:
         minutes, words = take_option(MINUTES, words)
         if not minutes.isdecimal() or int(minutes) < FEWEST_MINUTES:

@@ -7,7 +7,8 @@ import os
 import re
 import subprocess
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 from html import unescape
 from pathlib import Path
@@ -16,6 +17,7 @@ from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
 from tools.bench.district_folders import ROOT, environment
+from tools.bench.routes import list_routes
 
 LINK = re.compile(r'href="(/[^"#]*)"')
 LATER_PART = re.compile(r'hx-get="(/[^"]*)"[^>]* hx-trigger="(?:load|toggle)')
@@ -26,28 +28,22 @@ Page = tuple[str, str]  # the sign-in of a visitor, and an address
 
 
 class Site:
-    """The other end: a process that serves one data folder."""
+    """A process that serves one data folder. `program` holds the arguments with which Python starts it."""
 
     def __init__(
         self,
         folder: Path,
         checkout: Path = ROOT,
         python: Path | str = sys.executable,
+        program: Sequence[str] = ("-m", "tools.bench.page_timer"),
     ) -> None:
-        self.folder = folder
-        self.checkout = checkout
-        self.python = python
-        self.process = self._started()
-
-    def _started(self) -> subprocess.Popen[str]:
-        words = [self.python, "-m", "tools.bench.page_timer"]
         pipe = subprocess.PIPE
-        return subprocess.Popen(
-            words, cwd=self.checkout, env=environment(self.folder), stdin=pipe, stdout=pipe, text=True
+        self.process = subprocess.Popen(
+            [python, *program], cwd=checkout, env=environment(folder), stdin=pipe, stdout=pipe, text=True
         )
 
     def ask(self, verb: str, *page: str) -> Any:
-        """What it answers; `verb` is one of VERBS."""
+        """Return the result of one of the functions that the process serves."""
         assert self.process.stdin and self.process.stdout
         self.process.stdin.write(json.dumps([verb, *page]) + "\n")
         self.process.stdin.flush()
@@ -73,20 +69,32 @@ def pages() -> dict[str, Page]:
 
 def first(username: str, address: str) -> float:
     """Milliseconds of a visit when nothing is kept and nobody was there since the start."""
-    from django.core.cache import caches
-
-    for name in ("counts", "grants", "shapes"):
-        caches[name].clear()
+    empty_caches()
     return visit(username, address)
 
 
 def visit(username: str, address: str) -> float:
     """Milliseconds of one visit."""
-    browser = _browser(username)
-    headers = HTMX if address.startswith(PART) else {}
+    _browser(username)  # Signing in is not part of the visit.
     start = perf_counter()
-    browser.get(address.removeprefix(PART), headers=headers)
+    fetch(username, address)
     return 1000 * (perf_counter() - start)
+
+
+def empty_caches() -> None:
+    """Forget the counts, grants and statements that this process has cached."""
+    from django.core.cache import caches
+
+    for name in ("counts", "grants", "shapes"):
+        caches[name].clear()
+
+
+def fetch(username: str, address: str) -> Any:
+    """Request an address as a user, and return the response. The content of a download is read and discarded."""
+    response = _browser(username).get(address.removeprefix(PART), headers=HTMX if address.startswith(PART) else {})
+    if response.streaming:
+        deque(response.streaming_content, maxlen=0)
+    return response
 
 
 def user_cost(username: str, address: str) -> float:
@@ -105,6 +113,19 @@ def find_username(post: str) -> str:
     return _usernames()[post]
 
 
+def list_usernames() -> list[str]:
+    """Sign in a user of each post, and return their names, beginning with the district office."""
+    usernames = list(_usernames().values())
+    for username in usernames:
+        _browser(username)
+    return usernames
+
+
+def find_later_parts(page: str) -> list[str]:
+    """Return the addresses that a page fetches after it has loaded."""
+    return [unescape(part) for part in LATER_PART.findall(page)]
+
+
 def _posts() -> Iterator[tuple[str, str]]:
     """A post and the sign-in of somebody of the demo who holds it; a member without one at the end."""
     from taizhang.domain.access.models import Account
@@ -120,9 +141,7 @@ def _posts() -> Iterator[tuple[str, str]]:
 def _found() -> Iterator[tuple[str, str, str, str]]:
     from django.urls import reverse
 
-    from tests.support.site_routes import addresses, locate
-
-    fixed = [locate(one.name) for one in addresses() if one.name in _routes() and one.fixed]
+    fixed = [route.address for route in list_routes() if not route.is_api and "<" not in route.pattern]
     # the newest entries of the trail are our own sign-ins here, and of no other district; its first stands in both
     fixed.append(reverse("access_audit_entry", kwargs={"number": 1}))
     known: set[str] = set()
@@ -149,7 +168,7 @@ def _found() -> Iterator[tuple[str, str, str, str]]:
 
 def _list_later_parts(username: str, page: str, known: set[str]) -> Iterator[str]:
     """Yield the addresses of the parts that a page fetches, and of those that these fetch in turn."""
-    for part in map(unescape, LATER_PART.findall(page)):
+    for part in find_later_parts(page):
         if part not in known:
             known.add(part)
             yield part
@@ -176,10 +195,7 @@ def _usernames() -> dict[str, str]:
 
 @cache
 def _routes() -> frozenset[str]:
-    from tests.support.site_routes import addresses
-
-    pages = (one for one in addresses() if one.gate and "GET" in one.gate.methods)
-    return frozenset(one.name for one in pages if not one.pattern.startswith("api/"))
+    return frozenset(route.name for route in list_routes() if not route.is_api)
 
 
 @cache
@@ -195,27 +211,23 @@ def _browser(username: str) -> Any:
     return browser
 
 
-VERBS: Mapping[str, Callable[..., Any]] = {
-    each.__name__: each for each in (pages, first, visit, user_cost, find_username)
-}
-
-
-def serve() -> None:
-    """Answer line by line until nobody asks any more."""
+def serve(load_verbs: Callable[[], Iterable[Callable[..., Any]]]) -> None:
+    """Set up Django, and answer `Site.ask` with the functions that `load_verbs` returns, until the input ends."""
     from taizhang.config import cli
 
     answers = os.fdopen(os.dup(1), "w")
     os.dup2(2, 1)  # whatever else is printed is no answer
     cli.prepare()
     logging.disable()  # pages that refuse are passed by
-    gc.disable()  # as the server does once it is loaded
+    verbs = {verb.__name__: verb for verb in load_verbs()}
     for line in sys.stdin:
         verb, *words = json.loads(line)
-        answers.write(json.dumps(VERBS[verb](*words)) + "\n")
+        answers.write(json.dumps(verbs[verb](*words)) + "\n")
         answers.flush()
         gc.collect()
         gc.freeze()  # what stayed is not looked through again after each visit, which took longer than most
 
 
 if __name__ == "__main__":
-    serve()
+    gc.disable()  # Garbage is collected between the visits.
+    serve(lambda: (pages, first, visit, user_cost, find_username))

@@ -45,6 +45,14 @@ SECTIONS = {
         "caches, and 20 times for the p95 with cached counts. The 15 slowest pages of each kind are then measured "
         "likewise in a district that holds ten copies of the demo.",
     ),
+    "waits": Section(
+        "The longest waits",
+        "Every page, list, export and endpoint of the demo district is taken from the routes, and requested with "
+        "empty caches by the first user who may open it. Each filter is tried with one value. The longer actions of "
+        "branches and offices are timed too. A time is the processor time of the program and the database in a single "
+        "run, or the shorter of two if it is near the target. The ten worst waits, and a few that count every branch, "
+        "are measured again in a district that holds ten copies of the demo, which gives their growth.",
+    ),
     "to_do": Section(
         "The to-do page",
         "The branches of one street submit 2,000 records, and its clerk opens the to-do page seven times.",
@@ -117,11 +125,6 @@ SECTIONS = {
         "Indicators",
         "A table of ten indicators about members, gatherings and duties is calculated for one month and every branch "
         "of the demo district, with empty caches. The time includes writing the text of every cell, but no page.",
-    ),
-    "wall": Section(
-        "The wall",
-        "The district office opens the wall of the demo district, without a network. The first screen is what it "
-        "shows before it fetches its other subjects.",
     ),
     "scoring": Section(
         "Scoring",

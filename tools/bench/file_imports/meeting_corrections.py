@@ -5,10 +5,6 @@ import io
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
-from time import process_time
-
-import psutil
-from django.db import connection
 
 from taizhang.config.data_folder import find_data_folder
 from taizhang.config.postgres.database import analyze
@@ -22,6 +18,7 @@ from taizhang.domain.records.models import Activity
 from tools.bench.file_imports.meetings import MINUTES, found_district
 from tools.bench.measurements import Figure
 from tools.bench.rosters import actor, district
+from tools.bench.timing import read_processor_time
 
 BRANCHES = 30
 WEEKS = 20
@@ -59,18 +56,12 @@ def _measure(file: io.BytesIO, by: Actor) -> float:
     """Return the processor time that previewing and applying `file` takes."""
     analyze(find_data_folder())
     by = replace(by, at=actor().at)
-    start = _read_processor_time()
+    start = read_processor_time()
     waiting = import_runs.preview(kind="meetings", file=file, name="a.csv", answers=ANSWERS, where=WholeTree(), by=by)
     applied = import_runs.apply_import(run=waiting.run, where=WholeTree(), by=by)
     if applied.added + applied.changed != BRANCHES * WEEKS:
         raise RuntimeError(f"{applied.added} meetings were added, and {applied.changed} changed.")
-    return _read_processor_time() - start
-
-
-def _read_processor_time() -> float:
-    """Return the processor time of this process and of the one that serves its database connection."""
-    database = psutil.Process(connection.connection.info.backend_pid).cpu_times()
-    return process_time() + database.user + database.system
+    return read_processor_time() - start
 
 
 def _write_list(members: Members, version: int, state: str) -> io.BytesIO:

@@ -7,8 +7,7 @@ from pathlib import Path
 from statistics import median, quantiles
 from typing import NamedTuple
 
-from tools.bench.district_folders import SMALL, TIMES, folders
-from tools.bench.earlier_commit import install_with_demo
+from tools.bench.district_folders import TIMES, folders
 from tools.bench.measurements import Figure
 from tools.bench.page_timer import PART, Page, Site
 
@@ -32,44 +31,28 @@ class Measurement(NamedTuple):
 
 def run() -> list[Figure]:
     """Open every page of the demo, and then its slowest pages in the large district."""
-    kept = Path(os.environ["TAIZHANG_KEPT"])
-    small_folder, large_folder = folders(kept)
-    is_cold_only = bool(os.environ.get("BENCH_COLD"))
+    small_folder, large_folder = folders(Path(os.environ["TAIZHANG_KEPT"]))
     with closing(Site(small_folder)) as site:
         pages: Pages = site.ask("pages")
-        small = measure(site, pages, is_cold_only=is_cold_only)
-    commit = os.environ.get("BENCH_AGAINST")
-    ratios = [compare_slowest(small.cold, kept, commit)] if commit else []
+        small = measure(site, pages)
     candidates = {name: pages[name] for times in small for name in _rank(times)[:CANDIDATES]}
     candidates.pop(REFUSED_WHEN_LARGE, None)
     with closing(Site(large_folder)) as site:
-        large = measure(site, candidates, is_cold_only=is_cold_only)
+        large = measure(site, candidates)
     return [
         Figure("Pages measured", len(pages), ""),
         *list_figures(small, "the demo district", TARGET),
         *list_figures(large, f"a district {TIMES} times as large", None),
-        *ratios,
     ]
 
 
-def compare_slowest(ours: Times, kept: Path, commit: str) -> Figure:
-    """Return the ratio of the slowest pages with empty caches. Each commit opens its own pages in its own demo."""
-    checkout, python = install_with_demo(kept, commit)
-    with closing(Site(checkout / "var" / SMALL, checkout, python)) as site:
-        theirs = measure(site, site.ask("pages"), is_cold_only=True).cold
-    own, earlier = _rank(ours)[0], _rank(theirs)[0]
-    label = f"Slowest response with empty caches in the demo district: ratio over commit {commit}"
-    note = f"{own} {ours[own]:.0f} ms and {earlier} {theirs[earlier]:.0f} ms"
-    return Figure(label, ours[own] / theirs[earlier], "×", note=note, is_published=True)
-
-
-def measure(site: Site, pages: Pages, *, is_cold_only: bool) -> Measurement:
+def measure(site: Site, pages: Pages) -> Measurement:
     """Open each page with empty caches and then with its counts cached, and repeat only the slowest."""
     cold: Times = {}
     cached: Times = {}
     for name, (username, address) in pages.items():
         cold[name] = site.ask("first", username, address)
-        if not is_cold_only and not address.startswith(PART):
+        if not address.startswith(PART):
             cached[name] = site.ask("visit", username, address)
     _repeat_slowest(cold, lambda name: _time_cold(site, pages[name]))
     _repeat_slowest(cached, lambda name: _time_cached(site, pages[name]))
@@ -77,14 +60,13 @@ def measure(site: Site, pages: Pages, *, is_cold_only: bool) -> Measurement:
 
 
 def list_figures(measurement: Measurement, district: str, target: float | None) -> Iterator[Figure]:
-    """Yield the slowest time in each state of the caches that was measured; its note names the slowest pages."""
+    """Yield the slowest time in each state of the caches; its note names the slowest pages."""
     for label, times in (
         (f"Response time of the slowest page in {district}, p95", measurement.cached),
         (f"Slowest response with empty caches in {district}", measurement.cold),
     ):
-        if times:
-            note = ", ".join(f"{name} {times[name]:.0f}" for name in _rank(times)[:LISTED])
-            yield Figure(label, max(times.values()), "ms", at_most=target, note=note, is_published=True)
+        note = ", ".join(f"{name} {times[name]:.0f}" for name in _rank(times)[:LISTED])
+        yield Figure(label, max(times.values()), "ms", at_most=target, note=note, is_published=True)
 
 
 def _repeat_slowest(times: Times, repeat: Callable[[str], float]) -> None:
