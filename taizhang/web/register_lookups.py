@@ -236,7 +236,7 @@ def holds_over(request: PageRequest, entry: Entry, permission: Permission = WRIT
 
 def _holds_over_party(request: PageRequest, entry: Entry, permission: Permission) -> bool:
     scope = policy.scope(request.account, permission, on=request.today)
-    codes = list_parties(entry) if entry.register.readable else []
+    codes = list_parties(entry, request.today) if entry.register.readable else []
     places = locate_parties(request.today) if scope and codes else {}
     return any(scope.covers(places[code].path) for code in codes if code in places)
 

@@ -16,6 +16,7 @@ from taizhang.core.language import join_sentences
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.birthdays import find_members
+from taizhang.domain.registers.calculation.past_values import select_values
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.kernel.periods import add_years
@@ -113,7 +114,8 @@ def _has_medal(on: date) -> Q:
     """Build the condition that the member's honours include the medal on the day `on`, whoever entered it."""
     withdrawals = StepTaken.objects.active(on).filter(entry=OuterRef("pk"), step=WITHDRAWN, confirmed=True)
     honours = Entry.objects.of(HONOURS).active(on).exclude(register__in=list(find_sealed_versions()))
-    medals = honours.filter(~Exists(withdrawals), values__honour__regex=_load_medal_name())
+    honours = honours.alias(counted=select_values(HONOURS, on, "honour"))
+    medals = honours.filter(~Exists(withdrawals), counted__honour__regex=_load_medal_name())
     return Q(Exists(medals.filter(person=OuterRef("person"))))
 
 

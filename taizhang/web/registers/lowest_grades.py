@@ -6,12 +6,14 @@ A grade never adds an entry by itself.
 from collections.abc import Collection, Iterator
 from typing import Any
 
+from django.db.models.fields.json import KeyTransform
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.calculation.past_values import select_values
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.models import Register
@@ -76,7 +78,8 @@ def _link_entries(
     keepers = _find_nearest_keepers(request, definition, codes)
     if not keepers:
         return
-    field = f"values__{definition.follows_lowest_grade}"
+    values = select_values(definition.code, request.today, definition.follows_lowest_grade)
+    field = KeyTransform(definition.follows_lowest_grade, values)
     entries = find_visible_entries(request, definition.code).exclude(step__in=definition.finishing_steps)
     running = dict(entries.order_by("opened_on").values_list(field, "pk"))
     title = {"register": in_words(definition.title)}

@@ -24,6 +24,7 @@ def find_entries_about(person: Person) -> EntryQuerySet:
 def select_entries_naming(person_id: UUID, as_text: str | RawSQL) -> EntryQuerySet:
     """Select the entries that are about a person or name the person in a field.
 
+    A person may know of every entry that holds their data, even in an unapproved decision, but not what it says.
     `as_text` is the person's ID as text, which a prepared statement must bind separately.
     """
     rows: EntryQuerySet = Entry.objects.active().filter(Q(person=person_id) | Q(values__icontains=as_text))

@@ -20,6 +20,8 @@ from taizhang.domain.access.policy import Scope
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.tree.successions import find_mergers
 from taizhang.domain.orgs.tree.whole_tree import map_last_places
+from taizhang.domain.registers.calculation.past_values import select_values
+from taizhang.domain.registers.calculation.withholding import find_withheld_fields
 from taizhang.domain.registers.catalogue.versions import list_all_versions
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
@@ -49,9 +51,18 @@ def list_party_fields(definition: RegisterDefinition) -> list[str]:
     return [code for code, field in definition.fields.items() if field.party]
 
 
-def list_parties(entry: Entry) -> list[str]:
-    """Return the codes of the other organisations that are parties to `entry`."""
-    return [str(entry.values[code]) for code in list_party_fields(entry.register.definition) if entry.values.get(code)]
+def list_parties(entry: Entry, on: date) -> list[str]:
+    """Return the codes of the other organisations that are parties to `entry` on the day `on`."""
+    withheld = find_withheld_parties(entry, on)
+    codes = (code for code in list_party_fields(entry.register.definition) if code not in withheld)
+    return [str(entry.values[code]) for code in codes if entry.values.get(code)]
+
+
+def find_withheld_parties(entry: Entry, on: date) -> set[str]:
+    """Return the codes of the party fields of `entry` that belong to a decision which is unapproved on the day `on`."""
+    definition = entry.register.definition
+    decided = definition.decided_codes.intersection(list_party_fields(definition))
+    return find_withheld_fields([entry], on).get(entry.pk, set()) & decided if decided else set()
 
 
 def map_parties(definition: RegisterDefinition, values: Mapping[str, Any], on: date) -> dict[UUID, FieldDefinition]:
@@ -114,18 +125,18 @@ def build_party_condition(scope: Scope, on: date, *, register: str = "", log: st
 
     The result is an empty `Q` if no entry can have one. If `log` is given, only parties that report in that log count.
     """
-    versions_by_field = defaultdict[str, list[UUID]](list)
+    versions_by_field = defaultdict[tuple[str, str], list[UUID]](list)
     for version_id, (code, parties) in find_party_versions().items():
         for field, logs in parties.items():
             if register in ("", code) and log in ("", *logs):
-                versions_by_field[field].append(version_id)
+                versions_by_field[code, field].append(version_id)
     if not versions_by_field:
         return Q()
     party_codes = [code for code, place in locate_parties(on).items() if scope.covers(place.path)]
     if not party_codes:
         return Q()
     condition = Q()
-    for field, version_ids in versions_by_field.items():
-        stored_code = Cast(KeyTextTransform(field, "values"), TextField())
+    for (code, field), version_ids in versions_by_field.items():
+        stored_code = Cast(KeyTextTransform(field, select_values(code, on, field)), TextField())
         condition |= Q(In(stored_code, party_codes), register__in=version_ids)
     return condition

@@ -185,7 +185,7 @@ class Rights:
         This is an organisation that a field of `entry` names, or an office above it. Return None if there is none, or
         if the user acts for the entry's owner.
         """
-        codes = () if self.keeps(entry) else list_parties(entry)
+        codes = () if self.keeps(entry) else list_parties(entry, self.on)
         return next((grant.organization_id for code in codes for grant in self._list_posts_over(code)), None)
 
     def _represents(self, code: str) -> bool:
@@ -270,7 +270,7 @@ def find_own_party(entry: Entry, by: Actor) -> UUID | None:
 
     No query runs if the entry names no participating organisation.
     """
-    return Rights.of(by, [entry.organization_id]).find_own_party(entry) if list_parties(entry) else None
+    return Rights.of(by, [entry.organization_id]).find_own_party(entry) if list_parties(entry, by.on) else None
 
 
 def list_reserved_fields(definition: RegisterDefinition) -> list[FieldDefinition]:

@@ -14,6 +14,7 @@ The order that a regulation prescribes is enforced, whereas a merely usual order
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -34,6 +35,7 @@ from taizhang.domain.registers.calculation.step_order import (
     find_steps_ahead,
     list_steps_between,
 )
+from taizhang.domain.registers.calculation.withholding import find_withheld_fields, withhold_fields
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Interval, StepDefinition
 from taizhang.domain.registers.entries.rights import Rights, refuse_not_filler
@@ -49,6 +51,7 @@ from taizhang.domain.registers.steps.progress import find_last_step, find_undoab
 from taizhang.domain.registers.steps.storage_places import needs_papers
 from taizhang.domain.registers.values.validation import missing_from, refuse_missing_value
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.rules.formulas import Formula
 
 FIRST_POSSIBLE = N_("The first possible day is {first}.")
 
@@ -277,7 +280,10 @@ def require_values(state: EntryState, step: StepDefinition) -> None:
     empty = [field for field in empty if field.required_from not in list_excused_steps(state)]
     if empty:
         raise refuse_missing_value(empty[0])
-    if step.requires is not None and not step.requires.holds(state):
+    if step.requires is None:
+        return
+    state = _withhold_other_decisions(state, step, step.requires)
+    if not step.requires.holds(state):
         raise Refused(
             N_("“{step}” is not possible yet. This condition must be met first: {condition}."),
             N_("Complete the values and the logs first."),
@@ -285,6 +291,17 @@ def require_values(state: EntryState, step: StepDefinition) -> None:
             step=step.label,
             condition=step.condition or FormulaWords(step.requires, state),
         )
+
+
+def _withhold_other_decisions(state: EntryState, step: StepDefinition, condition: Formula) -> EntryState:
+    """Return `state` without the unapproved decisions that `condition` reads, unless `step` itself enters them."""
+    definition = state.definition
+    settled = [step, *(definition.steps[code] for code in state.taken if code in definition.steps)]
+    read = definition.decided_codes.intersection(definition.sources_of(condition))
+    if others := read.difference(*(each.fields for each in settled)):
+        withheld = find_withheld_fields([state.entry], state.on).get(state.entry.pk, set())
+        return replace(state, entry=withhold_fields(state.entry, withheld & others))
+    return state
 
 
 def require_papers(state: EntryState, step: StepDefinition, given: bool) -> None:

@@ -58,7 +58,7 @@ def find_recipients(subjects: Sequence[Subject], by: Actor) -> dict[Subject, dic
     earlier steps. The leaders of a named organisation are notified of everything except routine log rows. The owner's
     leaders are notified of an office's decisions.
     """
-    codes = {subject: _list_parties_to_notify(subject) for subject in subjects}
+    codes = {subject: _list_parties_to_notify(subject, by) for subject in subjects}
     places = locate_parties(by.on) if any(codes.values()) else {}
     sides: dict[Subject, dict[UUID, bool]] = {}  # For each organisation, whether its leaders are notified too.
     for subject, own in codes.items():
@@ -79,13 +79,13 @@ def find_recipients(subjects: Sequence[Subject], by: Actor) -> dict[Subject, dic
     }
 
 
-def _list_parties_to_notify(subject: Subject) -> list[str]:
+def _list_parties_to_notify(subject: Subject, by: Actor) -> list[str]:
     """List the codes of the parties to notify of a change, or none if the procedure announces a new entry itself."""
     entry = get_entry(subject)
     is_new = subject is entry and entry.removed_at is None
     if is_new and not find_part(entry.register.definition, EntryRules).should_notify_parties(entry):
         return []
-    return list_parties(entry)
+    return list_parties(entry, by.on)
 
 
 def _list_earlier_sides(subjects: Sequence[Subject], by: Actor) -> Iterator[tuple[Subject, UUID]]:

@@ -14,7 +14,7 @@ from taizhang.domain.registers.calculation.step_order import find_steps_ahead
 from taizhang.domain.registers.calculation.withholding import list_withheld
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.entries.parties import list_party_fields, map_parties
+from taizhang.domain.registers.entries.parties import find_withheld_parties, list_party_fields, map_parties
 from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Correction, StepTaken
 from taizhang.domain.registers.procedure import find_part
@@ -72,8 +72,9 @@ def _rewind(state: EntryState, correction: Correction) -> EntryState:
 def _list_party_news(correction: Correction, by: Actor) -> Iterator[Addressed]:
     entry = correction.entry
     definition = entry.register.definition
-    before = map_parties(definition, correction.before, by.on)
-    after = map_parties(definition, entry.values, by.on)
+    withheld = find_withheld_parties(entry, by.on)
+    before = map_parties(definition, drop_cells(correction.before, withheld), by.on)
+    after = map_parties(definition, drop_cells(entry.values, withheld), by.on)
     for organization_id, field in before.items():
         if after.get(organization_id) is not field:
             outcome = write_both(partial(word_former_party, definition, field))

@@ -32,7 +32,7 @@ def is_news(state: EntryState, step: StepDefinition) -> bool:
     This is so if the step closes the entry, or is restricted to a certain organisation or role. If other organisations
     take part in the entry, every step after the first qualifies too.
     """
-    concerns_party = state.taken and list_parties(state.entry)
+    concerns_party = state.taken and list_parties(state.entry, state.on)
     return bool(step.closes or step.party or find_filler(state.definition, step) or concerns_party)
 
 

@@ -6,6 +6,7 @@ import pytest
 from openpyxl import load_workbook
 
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.notices.models import Notice
 from taizhang.domain.registers.actions.entries.entries import change_entry
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step, undo_step
 from taizhang.domain.registers.calculation.states import load_states
@@ -143,3 +144,23 @@ def test_a_decision_counts_only_on_the_days_on_which_it_stands_approved(offices,
     [withdrawn] = load_states([Entry.objects.get(pk=hall.pk)], MAY.replace(day=3))
     assert withdrawn.entry.values == {"name": "甲室"}
     assert Entry.objects.get(pk=hall.pk).values["cost"] == "987654"
+
+
+def test_an_unapproved_decision_admits_no_party_and_meets_no_condition(offices, town):
+    text = GRANTS.replace("key: name", "key: name\nany_order: true").replace("due_on]}", "due_on, partner]}")
+    text = text.replace("due: due_on, closes: true", "requires: cost > 1000")
+    partner = "  partner: {type: organization, filled_by: district, party: reads, label: {zh: 帮建单位}}\n"
+    hall = entry(register(text=text.replace("steps:\n", f"{partner}steps:\n")), town.street, APRIL, name="甲室")
+    district = acting(offices.district)
+    secretary = browser_of(town.secretary)
+    change_entry(entry=hall, values=LARGE | {"partner": town.branch.code}, by=district)
+
+    assert secretary.get(at("entry", hall.pk)).status_code == 404
+    assert not Notice.objects.filter(person=town.secretary.person).exists()
+    with refused("registers.requires"):
+        take_step(entry=hall, step="repaired", on=MAY, by=acting(offices.street))
+
+    confirm_step(step=take_step(entry=hall, step="graded", on=MAY, by=district), by=acting(offices.district_colleague))
+    assert secretary.get(at("entry", hall.pk)).status_code == 200
+    assert Notice.objects.filter(person=town.secretary.person).exists()
+    assert take_step(entry=hall, step="repaired", on=MAY, by=acting(offices.street)).confirmed

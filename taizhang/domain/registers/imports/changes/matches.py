@@ -18,6 +18,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from uuid import UUID
 
+from taizhang.domain.registers.calculation.withholding import list_withheld, withhold_decisions
 from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -56,6 +57,7 @@ class StoredEntries:
     found: Mapping[Identity, Sequence[Entry]]
     steps: Mapping[UUID, Mapping[str, date]]
     closing: frozenset[str]  # The codes of the steps that close an entry.
+    withheld: frozenset[str]  # The fields that hold an unapproved decision, which a match must not give away.
 
     def is_finished(self, entry: Entry) -> bool:
         """Return whether `entry` has ended or has taken a closing step."""
@@ -88,7 +90,9 @@ def name_row(row: EntryRow, definition: RegisterDefinition) -> str:
 def load_entries(definition: RegisterDefinition, rows: Sequence[TypedRow], on: date) -> StoredEntries:
     """Load the stored entries that have the same organisation and key as one of the imported `rows`."""
     entries = _load_candidates(definition, rows, on)
-    codes = definition.keys or list_compared_fields(definition, rows, entries)
+    withheld = frozenset(code for entry in withhold_decisions(entries, on) for code in list_withheld(entry))
+    compared = definition.keys or list_compared_fields(definition, rows, entries)
+    codes = [code for code in compared if code in definition.keys or code not in withheld]
     identities = {typed: (typed.place.organization.pk, read_key(typed.values, codes)) for typed in rows}
     # A journal without any comparable field matches nothing. Its empty keys would otherwise all be equal.
     sought = set(identities.values()) if codes else set()
@@ -104,7 +108,7 @@ def load_entries(definition: RegisterDefinition, rows: Sequence[TypedRow], on: d
         for key, step, on in taken.values_list("entry_id", "step", "on"):
             steps[key][step] = on
     closing = frozenset(step.code for step in definition.steps.values() if step.closes)
-    return _drop_past_matters(StoredEntries(identities, dict(entries_by_identity), dict(steps), closing))
+    return _drop_past_matters(StoredEntries(identities, dict(entries_by_identity), dict(steps), closing, withheld))
 
 
 def _drop_past_matters(stored: StoredEntries) -> StoredEntries:
@@ -212,9 +216,9 @@ def match_entries(
     return matches, unclear
 
 
-def count_same(typed: TypedRow, entry: Entry) -> tuple[int, int]:
+def count_same(typed: TypedRow, entry: Entry, skipped: frozenset[str] = frozenset()) -> tuple[int, int]:
     """Return the number of an imported row's values that equal the entry's, and its total number of values."""
-    codes = set(map(field_code, typed.values))
+    codes = set(map(field_code, typed.values)) - skipped
     return sum(find_content(typed.values, code) == find_content(entry.values, code) for code in codes), len(codes)
 
 
@@ -222,7 +226,7 @@ def _compare(typed: TypedRow, entry: Entry, stored: StoredEntries) -> tuple[int,
     """Score the similarity of an imported row and an entry, first by equal step days, then by equal values."""
     taken = stored.steps.get(entry.pk, {})
     days = sum(taken.get(code) == day for code, day in typed.steps.items())
-    same, count = count_same(typed, entry)
+    same, count = count_same(typed, entry, stored.withheld)
     # The 1 ranks every real match above `UNCLEAR` and `OTHER`. The caller recognises those two by identity, so the
     # constants themselves must be returned.
     if days or not stored.is_finished(entry):

@@ -20,6 +20,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.inspections.findings.models import CameToLight
 from taizhang.domain.inspections.models import Finding, FindingState
 from taizhang.domain.records.models import Decision
+from taizhang.domain.registers.calculation.past_values import recall_entries, select_values
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.review_meetings.drafts.facts import Fact, find_place
@@ -59,7 +60,7 @@ def find_commitments(request: PageRequest, report: Any) -> Sequence[Entry]:
     """Return the secretary's commitments that ran during the year of `report`."""
     year = Period.of_year(report.meeting.year)
     entries = _select_entries(request, COMMITMENTS).filter(organization=report.organization_id)
-    running = entries.filter(values__due_on__gte=year.first.isoformat(), values__talked_on__lte=year.last.isoformat())
+    running = entries.filter(counted__due_on__gte=year.first.isoformat(), counted__talked_on__lte=year.last.isoformat())
     return _load(request, running.order_by("year", "serial"))
 
 
@@ -151,7 +152,7 @@ def _quote_honours(request: PageRequest, report: Any) -> Iterator[Fact]:
     year = report.meeting.year
     entries = _select_entries(request, HONOURS).placed(min(report.meeting.held_on, request.today))
     held = entries.under(find_place(request, report).path).filter(~Q(step="withdrawn"), person__isnull=False)
-    awarded = held.filter(values__awarded_on__gte=f"{year}-01-01", values__awarded_on__lte=f"{year}-12-31")
+    awarded = held.filter(counted__awarded_on__gte=f"{year}-01-01", counted__awarded_on__lte=f"{year}-12-31")
     for entry in _load(request, awarded.select_related("person").order_by("year", "serial")):
         words = gettext("{name} was awarded “{honour}” by {giver}.")
         honour, giver = (_shorten(entry.values.get(field, "")) for field in ("honour", "given_by"))
@@ -159,13 +160,14 @@ def _quote_honours(request: PageRequest, report: Any) -> Iterator[Fact]:
 
 
 def _select_entries(request: PageRequest, register: str) -> Any:
-    return find_readable_entries(request).of(register).active(request.today).select_related("register")
+    entries = find_readable_entries(request).of(register).active(request.today).select_related("register")
+    return entries.alias(counted=select_values(register, request.today))
 
 
 def _load(request: PageRequest, entries: Any) -> list[Any]:
     loaded = list(entries)
     log_sealed_views(request, loaded)
-    return loaded
+    return recall_entries(loaded, request.today)
 
 
 def _build_entry_url(entry: Entry) -> str:
