@@ -8,6 +8,7 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.models.judgement import JudgementKind
 from taizhang.domain.records.actions.completion import is_completable
+from taizhang.domain.records.actions.earlier_entries import count_earlier_entries
 from taizhang.domain.records.actions.issuing import issue_period
 from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.duties.claims import load_approved_claims
@@ -141,3 +142,10 @@ def test_duties_that_are_issued_late_are_claimed_by_the_genuine_records_that_cou
     issue_period(period=march, on=march.first, by=duties.actor())
     claimed = {duty: list(duty.activities.all()) for duty in Duty.objects.filter(claims__isnull=False)}
     assert claimed == {find_duty(town.first, "L05", "2018-M03"): [genuine], april: [counted]}
+
+    # The days of grace end on the 28th, but a gathering counts until the end of the month, whatever else is issued.
+    duty = find_duty(town.joint, "L05", "2018-M03")
+    after_grace = store_record(town.joint, "after the grace", State.SUBMITTED, held_on=march.last)
+    assert duty.grace_until < after_grace.held_on
+    count_earlier_entries(Duty.objects.filter(pk=duty.pk), duties.actor())
+    assert list(duty.activities.all()) == [after_grace]

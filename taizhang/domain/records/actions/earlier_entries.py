@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from uuid import UUID
 
 from django.db.models import Exists, Max, Min, OuterRef
+from django.db.models.functions import Greatest
 
 from taizhang.core.actor import Actor
 from taizhang.core.database.bulk import insert_many
@@ -30,7 +31,7 @@ def _count_earlier_records(duties: DutyQuerySet, by: Actor) -> None:
     """Add claims on `duties` for the gatherings that are already recorded. Approved ones meet the duties."""
     claimed_duties = Claim.objects.filter(activity__in=Activity.objects.active(), duty=OuterRef("pk"), declined=False)
     duties = duties.unfinished().filter(~Exists(claimed_duties), standard__isnull=False)
-    days = duties.aggregate(first=Min("first_on"), last=Max("grace_until"))
+    days = duties.aggregate(first=Min("first_on"), last=Max(Greatest("last_on", "grace_until")))
     if days["first"] is None:
         return
     recorded = Activity.objects.active().filter(~is_false(), held_on__range=(days["first"], days["last"]))
