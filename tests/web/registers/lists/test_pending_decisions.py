@@ -153,14 +153,15 @@ def test_an_unapproved_decision_admits_no_party_and_meets_no_condition(offices, 
     hall = entry(register(text=text.replace("steps:\n", f"{partner}steps:\n")), town.street, APRIL, name="甲室")
     district = acting(offices.district)
     secretary = browser_of(town.secretary)
-    change_entry(entry=hall, values=LARGE | {"partner": town.branch.code}, by=district)
+    notices = Notice.objects.filter(person=town.secretary.person, link__contains=str(hall.pk))
+    change_entry(entry=hall, values=LARGE | {"partner": town.first.code}, by=district)
 
     assert secretary.get(at("entry", hall.pk)).status_code == 404
-    assert not Notice.objects.filter(person=town.secretary.person).exists()
+    assert not notices.exists()
     with refused("registers.requires"):
         take_step(entry=hall, step="repaired", on=MAY, by=acting(offices.street))
 
     confirm_step(step=take_step(entry=hall, step="graded", on=MAY, by=district), by=acting(offices.district_colleague))
     assert secretary.get(at("entry", hall.pk)).status_code == 200
-    assert Notice.objects.filter(person=town.secretary.person).exists()
+    assert notices.exists()
     assert take_step(entry=hall, step="repaired", on=MAY, by=acting(offices.street)).confirmed
