@@ -33,7 +33,7 @@ def test_the_page_says_that_a_file_is_being_made_until_it_arrives_is_stopped_or_
     page.goto(f"{live}/people/")
     page.wait_for_selector("html[data-ready]")
     page.evaluate(WATCH)
-    waiting = page.locator(".tz-download-waiting")
+    waiting = page.locator(".tz-download-note")
     held_requests = []
     page.route("**/*format=xlsx*", lambda route: held_requests.append(route))  # as if there were very many rows
 
