@@ -215,6 +215,8 @@ def explain_missing(state: EntryState, field: FieldDefinition) -> str | None:
         return gettext("– (needs “{field}” for {year})").format(field=plan, year=state.on.year)
     if field.sum_of:
         return gettext("– (the register that it adds up is not in use, or cannot be added up)")
+    if state.waiting and state.entry.withheld:
+        return None  # The inputs may have been entered, and await approval.
     needed = ", ".join(f"“{in_words(label)}”" for label in find_missing(state, field))
     return gettext("– (needs %(fields)s)") % {"fields": needed} if needed else None
 
