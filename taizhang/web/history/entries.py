@@ -174,6 +174,8 @@ def _format_details(entry: AuditEntry, requirements: Mapping[str, str]) -> dict[
     """Format an audit entry's details in the user's language, as values for its sentence."""
     details = {name: _format_detail(name, value) for name, value in entry.details.items()}
     details["subject"] = subject_label(entry, requirements)
+    # Older merges and splits have only the code of the other organisation.
+    details |= {side: details[f"{side}_name"] for side in ("from", "into") if f"{side}_name" in details}
     if "institution" in details:
         details["institution"] = requirements.get(details["institution"], details["institution"])
     if entry.verb == "orgs.describe":

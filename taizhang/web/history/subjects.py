@@ -15,6 +15,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.roles import Permission as P
 from taizhang.domain.orgs.merges.survivors import map_records
 from taizhang.domain.orgs.models import PlacedQuerySet
+from taizhang.domain.procedures.branch_changes.actions import UNDONE
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.readers import may_read_review
 from taizhang.kernel.errors import N_, Refused
@@ -62,6 +63,7 @@ ORGANIZATION_VERBS = (
     "points.reverse",
     "points.enter",
     "supervision.publish",
+    UNDONE,
 )
 MEMBERSHIP_VERBS = (
     "people.register",
@@ -77,7 +79,7 @@ MEMBERSHIP_VERBS = (
     "people.undo-withdrawal",
     "imports.apply",
 )
-PERSON_VERBS = ("people.", "posts.", "groups.", "orgs.", "imports.apply", "points.enter")
+PERSON_VERBS = ("people.", "posts.", "groups.", "orgs.", "imports.apply", "points.enter", UNDONE)
 
 
 # Keyed by the model's name in lower case, as in the audit trail. Add a line for each new model. Complaints and data

@@ -53,6 +53,7 @@ from taizhang.domain.orgs.models import Group, Membership, Office, Organization,
 from taizhang.domain.orgs.names import build_organization_names, first_day, placement
 from taizhang.domain.orgs.signals import organization_closing, tenures_ended, tree_changed
 from taizhang.domain.orgs.tree.change_rights import require_parent_manager
+from taizhang.domain.orgs.tree.past_places import find_nearest_place
 from taizhang.domain.orgs.tree.reorganizations import (
     find_first_open_day,
     list_locks,
@@ -247,7 +248,8 @@ def merge_organizations(
     if members:
         check_accepts_members(into, list(Placement.objects.filter(organization=into).order_by("starts_on")), on)
         move_members(members, into, on, because)
-    details = {"on": on, "because": because, "into": into.code, "members": len(members)}
+    receiver = {"into": into.code, "into_name": find_nearest_place(into.pk, on).name}
+    details = {"on": on, "because": because, **receiver, "members": len(members)}
     subjects = [into.pk, *(row.person_id for row in members)]
     return _end_organization(place, on, Note("orgs.merge", organization, by, details=details, subjects=subjects))
 
@@ -287,7 +289,8 @@ def split_organization(
     end_dated_rows(Post.objects.filter(organization=organization, person__in=keys), on)
     Group.objects.filter(organization=organization, leader__in=keys).update(leader=None)
     tenures_ended.send(sender=Membership, people=keys, by=by)
-    details = {"on": on, "from": organization.code, "members": len(leaving), "because": entry.because}
+    origin = {"from": organization.code, "from_name": place.name}
+    details = {"on": on, **origin, "members": len(leaving), "because": entry.because}
     subjects = [organization.pk, *(row.person_id for row in leaving)]
     note(Note("orgs.split", created, by, created.pk, entry.name, details, subjects=subjects))
     return created

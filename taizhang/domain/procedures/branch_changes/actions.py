@@ -125,8 +125,15 @@ def undo_branch_change(entry: Entry, made: AuditEntry, by: Actor) -> None:
     if Membership._meta.label_lower in rows:
         _refuse_later_rolls(into or place, on, made)
     holders = list(Post.objects.filter(pk__in=_list_added(rows, Post)).values_list("person", flat=True))
+    moved = list(Membership.objects.filter(pk__in=_list_added(rows, Membership)).values_list("person", flat=True))
+    below = list(Placement.objects.filter(pk__in=_list_added(rows, Placement)).values_list("organization", flat=True))
+    ended_posts = Post.objects.filter(pk__in=rows.get(Post._meta.label_lower, {}).get("changed", ()))
+    released = list(ended_posts.values_list("person", flat=True))
     _restore_rows(made, by)
-    note(Note(UNDONE, entry, by, details={"on": on}, subjects=[place.organization_id]))
+    # The undoing appears in each history that shows the change.
+    sides = [side.organization_id for side in (place, into) if side]
+    subjects = sorted({*sides, *below, *moved, *holders, *released})
+    note(Note(UNDONE, entry, by, details={"on": on}, subjects=subjects))
     _restore_consequences(place.organization_id, made, by)
     tenures_ended.send(sender=Post, people=holders, by=by)
     tree_changed.send(sender=Placement, by=by)
