@@ -11,6 +11,7 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.catalogue.versions import attach_versions
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
 from taizhang.domain.registers.imports.tables.exports import ENTRY_NUMBER
@@ -76,8 +77,10 @@ class LogTable:
         return mask_numbers(row.entry.name) if self.definition.sensitive else row.entry.name
 
     def _load(self, rows: Sequence[Any]) -> None:
-        stored = self.entries.filter(pk__in={row.entry_id for row in rows}).select_related("register", "organization")
-        entries = {entry.pk: entry for entry in recall_entries(list(stored), self.on)}
+        stored = self.entries.filter(pk__in={row.entry_id for row in rows}).select_related(None)
+        # A join would read the register's whole definition again for each entry.
+        loaded = attach_versions(stored.select_related("organization"))
+        entries = {entry.pk: entry for entry in recall_entries(loaded, self.on)}
         label_owning_organizations(self.definition, entries.values(), self.on)
         names = find_names(self.log.fields.values(), [row.values for row in rows], self.on)
         versions = {key for key in {entry.register_id for entry in entries.values()} if is_sealed(key)}
