@@ -18,11 +18,11 @@ properties: >-
   max-width min-height min-width object-fit opacity order outline outline-color outline-offset overflow overflow-wrap
   overflow-x overflow-y padding padding-block padding-block-end padding-block-start padding-bottom padding-inline
   padding-inline-end padding-inline-start padding-left padding-right padding-top page place-content place-items
-  pointer-events position resize right row-gap scroll-behavior scroll-margin-block scroll-margin-bottom scroll-padding
-  size src stroke stroke-dasharray stroke-width table-layout text-align text-decoration text-decoration-color
-  text-decoration-style text-decoration-thickness text-indent text-overflow text-shadow text-transform
-  text-underline-offset top touch-action transform transition unicode-range user-select vector-effect vertical-align
-  visibility white-space width word-break writing-mode z-index
+  pointer-events position resize right row-gap scroll-behavior scroll-margin-block scroll-margin-bottom
+  scroll-margin-top scroll-padding size src stroke stroke-dasharray stroke-width table-layout text-align text-decoration
+  text-decoration-color text-decoration-style text-decoration-thickness text-indent text-overflow text-shadow
+  text-transform text-underline-offset top touch-action transform transition unicode-range user-select vector-effect
+  vertical-align visibility white-space width word-break writing-mode z-index
 pseudo-classes and pseudo-elements: >-
   -moz-progress-bar -webkit-details-marker -webkit-progress-bar -webkit-progress-value -webkit-scrollbar-thumb active
   after backdrop before checked disabled empty file-selector-button first-child first-of-type focus focus-visible
