@@ -61,7 +61,7 @@ class Procedure:
         not called for steps that are imported, or that were taken before their entry was added.
         """
 
-    def undo_step(self, state: EntryState, taken: StepTaken, by: Actor) -> None:
+    def undo_step(self, state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
         """Revert what `apply_step` changed. This is called for every step that counted, even an imported one."""
 
     def find_day_field(self, state: EntryState, step: StepDefinition) -> FieldDefinition | None:

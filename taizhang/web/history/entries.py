@@ -68,6 +68,9 @@ SENTENCES: Mapping[str, StrPromise] = {
     "orgs.move": _("moved it under %(under)s; organisations moved: %(moved)s"),
     "orgs.merge": _("merged %(subject)s into %(into)s; members transferred: %(members)s"),
     "orgs.split": _("split %(subject)s off from %(from)s; members transferred: %(members)s"),
+    "registers.undo-branch-change": _(
+        "undid the change of %(on)s (%(subject)s); branches, members and posts are as they were before it"
+    ),
     "orgs.close": _("closed %(subject)s"),
     "orgs.correct-founding": _("corrected the date %(subject)s was founded"),
     "orgs.describe": _("changed: %(differences)s"),

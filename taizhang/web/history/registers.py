@@ -107,8 +107,10 @@ class EntryFormatter(ChangeFormatter):
         return in_words(self._fields[name].label) if name in self._fields else name
 
     def format_value(self, name: str, value: Any) -> str:
-        """Format a field's value as the register entry's page does, with a dash for a removed or concealed field."""
-        field = None if name in self._concealed else self._fields.get(name)
+        """Format a field's value as the register entry's page does, with a dash for a removed field."""
+        if name in self._concealed and value is not None:
+            return gettext("(shown after approval)")
+        field = self._fields.get(name)
         if field and isinstance(value, _Misfit):
             return str(value)
         return (field and self._show(field, value, self._names)) or NOTHING

@@ -71,7 +71,7 @@ def test_a_step_is_checked_when_it_is_taken_and_applied_only_while_it_counts(mon
         def apply_step(self, state, step, by):
             calls.append(("apply", step.code, step.code in state.taken))
 
-        def undo_step(self, state, taken, by):
+        def undo_step(self, state, taken, because, by):
             calls.append(("undo", taken.step))
 
     monkeypatch.setattr(procedure, "_procedures", [Procedure()])

@@ -387,7 +387,8 @@ def test_a_split_is_undone_despite_an_earlier_record_and_what_followed_by_itself
     office = browser_of(town.street_officer)
     for name, key in (("organization_history", town.first.code), ("person_history", members[0].pk)):
         history = office.get(reverse(name, args=[key])).text
-        assert history.index("撤销按批复办理的") < history.index(f"从{town.first.placements.get().name}分设")
+        made = history.index(f"从{town.first.placements.get().name}分设")
+        assert history.index("均恢复原状") < history.index("日期有误") < made
     assert town.first.duties.unfinished(later.on).filter(source_id__in=admission.deadlines.values("pk")).count() == 1
 
 

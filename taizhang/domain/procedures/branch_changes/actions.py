@@ -107,7 +107,7 @@ def find_made_change(entry: Entry) -> AuditEntry | None:
     return last if last and last.verb == MADE else None
 
 
-def undo_branch_change(entry: Entry, made: AuditEntry, by: Actor) -> None:
+def undo_branch_change(entry: Entry, made: AuditEntry, because: str, by: Actor) -> None:
     """Undo the change that `entry` has `made`, within the calling action."""
     lock_tree()
     rows = made.details["rows"]
@@ -133,7 +133,7 @@ def undo_branch_change(entry: Entry, made: AuditEntry, by: Actor) -> None:
     # The undoing appears in each history that shows the change.
     sides = [side.organization_id for side in (place, into) if side]
     subjects = sorted({*sides, *below, *moved, *holders, *released})
-    note(Note(UNDONE, entry, by, details={"on": on}, subjects=subjects))
+    note(Note(UNDONE, entry, by, details={"on": on, "because": because}, subjects=subjects))
     _restore_consequences(place.organization_id, made, by)
     tenures_ended.send(sender=Post, people=holders, by=by)
     tree_changed.send(sender=Placement, by=by)

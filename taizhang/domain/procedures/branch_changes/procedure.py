@@ -54,12 +54,12 @@ class BranchChangeProcedure(Procedure):
         if step.code == CHANGED and not request.is_made:
             raise Refused(N_("This change has not been made yet."), N_("Make the change first."), code=OBSTACLE)
 
-    def undo_step(self, state: EntryState, taken: StepTaken, by: Actor) -> None:
+    def undo_step(self, state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
         """Undo the change together with the step that made it. Refuse if it was made directly, and still stands."""
         if taken.step != CHANGED:
             return
         if made := find_made_change(state.entry):
-            undo_branch_change(state.entry, made, by)
+            undo_branch_change(state.entry, made, because, by)
         elif (request := read_request(state)) and request.is_made:
             raise Refused(
                 N_("This change was made directly, so undoing the step would not take it back."),

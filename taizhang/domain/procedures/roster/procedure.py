@@ -48,7 +48,7 @@ class RosterProcedure(Procedure):
         change_membership(state, step, by)
         join_group(state.entry, step, by)
 
-    def undo_step(self, state: EntryState, taken: StepTaken, by: Actor) -> None:
+    def undo_step(self, state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
         """Revert the changes of Party group and membership that the step `taken` made."""
         leave_group(state.entry, state.definition.steps[taken.step], by)
         undo_membership(state, taken, by)

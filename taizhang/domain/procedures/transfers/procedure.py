@@ -44,7 +44,7 @@ class TransferProcedure(RosterProcedure):
             make_move(state, step, step.membership, by)
         super().apply_step(state, step, by)
 
-    def undo_step(self, state: EntryState, taken: StepTaken, by: Actor) -> None:
+    def undo_step(self, state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
         """Move the member back if `taken` is a receipt. A receipt copied from older records has moved nobody.
 
         Refuse to reopen a letter that had failed if its member has left the sending branch since.
@@ -53,7 +53,7 @@ class TransferProcedure(RosterProcedure):
         if shape and taken.step in shape.failures and has_member_left(state.entry, shape, by.on):
             rule = N_("The member has already left this branch.")
             raise Refused(rule, N_("Open the entry again."), code="registers.member-left")
-        super().undo_step(state, taken, by)
+        super().undo_step(state, taken, because, by)
         change = state.definition.steps[taken.step].membership
         if change and change.change is Change.MOVES and not taken.before_start:
             undo_move(state, taken, change, by)

@@ -107,6 +107,7 @@ def test_the_owner_learns_nothing_of_a_decision_until_it_is_approved(offices, ha
     preview = offered(street, "grants", workbook(["名称", "审定造价"], ["甲室", 5]), offices.cast.street)
     for address in (history(hall), at("grid", "grants"), f"/imports/{preview.pk}/"):
         assert "987654" not in said(street.get(address)).replace(",", ""), address
+    assert "（审核通过后显示）" in said(street.get(history(hall)))
     with refused("registers.closed"):  # A right guess is refused like a wrong one.
         change_entry(entry=hall, values={"grade": "poor"}, by=acting(offices.street))
 

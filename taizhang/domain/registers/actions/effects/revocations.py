@@ -62,7 +62,7 @@ def cancel_step(state: EntryState, taken: StepTaken, because: str, by: Actor, *,
     """
     taken.entry = state.entry
     if taken.confirmed:
-        find_procedure(state.definition).undo_step(state, taken, by)
+        find_procedure(state.definition).undo_step(state, taken, because, by)
     remove_step(taken, because, by, is_returned=is_returned)
     note(Note("registers.unstep", state.entry, by, details={"step": taken.step, "because": because}))
     report_step(state.entry, taken, StepState.UNDONE, by)
