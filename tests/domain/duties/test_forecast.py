@@ -32,7 +32,7 @@ def publish_rules_that_ask_for_exemptions() -> None:
 
 
 def enter_changes_to_come(cast) -> Placement:
-    """A committee ends, a group is formed, a member is exempt, a term runs out, one branch ends and one begins."""
+    """A seat falls vacant, a group is formed, a member is exempt, a term runs out, one branch ends and one begins."""
     Post.objects.filter(organization=cast.first, kind="publicity").update(ends_on=date(2018, 8, 15))
     Group.objects.create(organization=cast.second, name="第一党小组", starts_on=date(2018, 7, 1))
     approval = {"ground": "abroad", "approved_at": duties.MOMENT, "approved_by_name": "周建华"}
@@ -78,7 +78,7 @@ def test_the_forecast_is_what_the_nights_issue_across_the_ends_of_quarter_half_y
             if (duty.organization_id, duty.institution) == (organization.pk, code)
         ]
 
-    assert list_months(cast.first, "L02") == [6, 7, 8]
+    assert list_months(cast.first, "L02") == [6, 7, 8, 9, 10, 11, 12, 1]  # A vacancy ends no committee.
     assert list_months(cast.first, "L05") == [6, 7, 8, 9, 10, 12, 1]
     assert list_months(cast.second, "L03")[0] == list_months(founded.organization, "L05")[0] == 7
     assert list_months(cast.joint, "L05") == [6, 7, 8, 9]
