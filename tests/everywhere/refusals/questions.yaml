@@ -8,6 +8,7 @@ doubts:
     appraisal.graded-absentees: activity_revision
     elections.seat-filled: person_departure_undoing
     exams.exposed: exam_creation
+    learning.requeued: register_step_undoing
     periods.late: person_departure
     questions.other-answer: bank_question_creation
     records.twin: submission_approval
@@ -26,6 +27,7 @@ doubts:
     registers.unusual-order: register_step
     reports.results-corrected: report_signature
     reports.results-outdated: report_signature
+    undo.revoked-keys: register_step_undoing
   without_endpoint:
     appraisal.votes-missing: No endpoint closes a ballot.
     dues.large-payment: No endpoint takes a voluntary payment.

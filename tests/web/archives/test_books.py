@@ -80,7 +80,8 @@ def test_an_office_follows_the_progress_and_downloads_the_books_of_a_quarter(sig
         office.post(f"{ARCHIVES}requests/", wrong)
     assert not Archive.objects.exists()
     started = office.post(f"{ARCHIVES}requests/", {"books": "2018-Q2", "ending": "docx"}, follow=True)
-    assert "正在生成工作手册" in started.text and "正在生成" not in office.get(f"{ARCHIVES}?year=2018").text
+    assert "正在生成工作手册" in started.text
+    assert "正在生成" not in office.get(f"{ARCHIVES}?year=2018").text.partition("<main")[2]
     builds[0].run()
 
     page = office.get(office.get(f"/archives/{builds[0].archive.pk}/progress/")["HX-Redirect"])

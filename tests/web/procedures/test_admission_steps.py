@@ -315,7 +315,7 @@ def test_the_assembly_stands_in_for_a_missing_committee_and_a_vote_on_somebody_e
     step = case.register.definition.steps["chosen"]
     hold_meeting(town, "L01", DAY, f"确定{NAME}苗为积极分子", f"确定{NAME}为积极分子")
     assert not find_records(state(case), step)
-    Post.objects.filter(organization=town.first).exclude(kind=PostKind.SECRETARY).update(ends_on=MAY)
+    Post.objects.filter(organization=town.first).exclude(kind=PostKind.SECRETARY).delete()
     other, own, _without_vote = candidates = list_candidates(state(case), step, find_records(state(case), step))
     assert propose_candidate(state(case), step, candidates) is own
     with collect_doubts() as doubts:
