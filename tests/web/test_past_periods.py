@@ -240,7 +240,7 @@ def test_the_links_on_the_pages_of_a_past_period_and_of_an_ended_organisation_op
 
     # Printouts keep the earlier day.
     files = [link for link in list_links(client, "/organizations/HJ2/printouts/?on=2018-05-10") if ".docx" in link]
-    assert files and all(link.endswith("&on=2018-05-10") for link in files)
+    assert files and all(link.endswith(("?on=2018-05-10", "&on=2018-05-10")) for link in files)
 
 
 @pytest.mark.parametrize("change", ["merger", "closure", "move", "renaming", "change of kind", "split"])

@@ -123,8 +123,7 @@ def add_entry(*, register: Register, entry: EntryInput, by: Actor) -> Entry:
     completed = _find_rules(register).list_completed_fields(register.definition)
     values = {key: value for key, value in existing.values.items() if field_code(key) in completed} | values
     sent = {"organization": entry.organization, "values": values, "opened_on": entry.opened_on or existing.opened_on}
-    require_same(hide_unreadable_decisions([existing], by)[0], sent)
-    return existing
+    return require_same(existing, sent, values=hide_unreadable_decisions([existing], by)[0].values)
 
 
 def _find_rules(register: Register) -> EntryRules:
