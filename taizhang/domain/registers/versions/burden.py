@@ -7,10 +7,13 @@ from collections.abc import Collection
 from datetime import date
 from typing import NamedTuple
 
+from taizhang.core.cache import cached
 from taizhang.domain.forms.cost import SECONDS_PER_INPUT, OverCap, list_over_cap, minutes
+from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.entries.issuers import find_area_path, select_asked_kinds
+from taizhang.domain.registers.entries.issuers import find_issuer, select_asked_kinds
+from taizhang.domain.registers.entries.parties import PartyPlace, locate_parties
 from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.domain.registers.versions.repetition import is_next_version
 from taizhang.domain.registers.versions.supplied import load_versions
@@ -72,13 +75,25 @@ def refuse_over_cap(cost: RegisterCost) -> None:
     )
 
 
+def find_asking_office(definition: RegisterDefinition, on: date) -> PartyPlace | None:
+    """Return the office whose demand a register is: its issuer, or else the district. A supplied one has none."""
+    if definition.issued_by or load_versions(definition.code):
+        return find_issuer(definition, on)
+    return _find_district(on)
+
+
+@cached(*TREE_TABLES)
+def _find_district(on: date) -> PartyPlace | None:
+    code = Placement.objects.on(on).filter(parent=None).values_list("organization__code", flat=True).first()
+    return locate_parties(on)[code] if code else None
+
+
 def estimate_register_cost(definition: RegisterDefinition, on: date) -> RegisterCost:
     """Estimate the cost of a register. One that names no issuing office is the district's."""
-    district = Placement.objects.on(on).filter(parent=None).values_list("path", flat=True)
-    path = find_area_path(definition, on) or district.first()
-    if path is None:
+    office = find_issuer(definition, on) or _find_district(on)
+    if office is None:
         return RegisterCost()
-    return estimate_cost(path, definition.kept_by, len(list_input_labels(definition)), on)
+    return estimate_cost(office.path, definition.kept_by, len(list_input_labels(definition)), on)
 
 
 def estimate_cost(path: str, kept_by: Collection[str], inputs: int, on: date) -> RegisterCost:

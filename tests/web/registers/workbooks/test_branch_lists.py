@@ -23,6 +23,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import workbook
 from tests.domain.registers.stored_rows import store_register
+from tests.support.factories import registers
 from tests.support.factories.orgs import SEED, organization
 from tests.support.factories.register_examples.definitions import define
 from tests.support.scenarios.district import actor, browser_of, read_to_do
@@ -233,6 +234,17 @@ def test_a_list_over_the_cap_is_published_only_with_the_district_s_document(town
     assert 'name="cap_basis"' not in district.get(at("settings", "older")).text
     with refused("burden.over-cap"):
         publish_register(definition=define("seats: {type: whole, label: {zh: 座位}}", code="older", version=2), by=SEED)
+
+
+def test_a_register_that_names_no_issuer_is_the_districts_burden_unless_it_is_supplied(town):
+    month = Period.parse("2018-M05")
+    street = actor(town.street_officer)
+    training = EntryInput(town.street, {"name": "书记班", "kind": "rotation"})
+    add_entry(register=registers.register("trainings"), entry=training, by=street)
+    assert not measure_month(month)
+    add_entry(register=store_register(define()), entry=EntryInput(town.street, {"name": "甲室"}), by=street)
+    assert {key: burden.seconds for key, burden in measure_month(month).items()} == {town.street.pk: 20}
+    assert measure_issued(month, SEED.on)[town.district.pk].seconds == 20
 
 
 def test_a_withdrawn_or_returned_draft_publishes_nothing_and_can_be_corrected(town):

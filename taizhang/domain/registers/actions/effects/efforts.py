@@ -5,19 +5,19 @@ from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.domain.forms.cost import SECONDS_PER_INPUT, RegisterSource, Work, add_efforts
-from taizhang.domain.registers.entries.issuers import find_issuer
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.versions.burden import find_asking_office
 
 
 def count_effort(inputs: Iterable[tuple[Entry, int]], by: Actor) -> None:
     """Add the number of values that were entered on each entry, at the assumed time, to its organisation's burden.
 
-    Only a register that an office has issued counts. What that office or one above it enters burdens nobody.
+    Only an office's own register counts. What that office or one above it enters burdens nobody.
     """
     works: list[tuple[UUID, Work]] = []
     for entry, count in inputs:
-        if issuer := find_issuer(entry.register.definition, by.on):
+        if issuer := find_asking_office(entry.register.definition, by.on):
             source = str(RegisterSource(issuer.organization_id, entry.register_code))
             work = Work(entry.organization_id, source, count, count * SECONDS_PER_INPUT, by.on)
             works.append((issuer.organization_id, work))
