@@ -12,7 +12,7 @@ from taizhang.core.safeguards.doubts import collect_doubts
 from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import merge_organizations, rename_organization
 from taizhang.domain.orgs.kinds import Kind
@@ -24,6 +24,7 @@ from taizhang.domain.registers.actions.entries.entries import change_entry, remo
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step, undo_step
 from taizhang.domain.registers.actions.versions.revisions import revise_register
+from taizhang.domain.registers.calculation.endings import ELSEWHERE
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
@@ -286,6 +287,14 @@ def test_the_office_answers_for_a_branch_without_an_account_and_a_successor_for_
     assert asking.exists()
     merge_organizations(organization=merged, into=town.second, on=DAY, because="调整", by=SEED)
     assert not asking.exists()
+
+    # A transfer that counts from the day of the merger voids the letter, also when the roster is compared again.
+    member = Person.objects.get(pk=own.values["member"])
+    assert Entry.objects.get(pk=own.pk).ending == ""
+    transfer_member(person=member, to=town.first, on=DAY, because="调整", by=SEED)
+    assert Entry.objects.get(pk=own.pk).ending == ELSEWHERE
+    entry(transfers, town.first, DAY, name="10号", member=str(member.pk), branch=town.second.code)
+    assert Entry.objects.get(pk=own.pk).ending == ELSEWHERE
 
 
 def test_a_member_has_one_valid_letter(town, transfers):

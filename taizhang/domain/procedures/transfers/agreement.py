@@ -315,7 +315,8 @@ class TransferComparison:
         sender_id = letter.move.source_id
         departure = None
         if stay := self._find_stay_with_sender(letter):
-            departure = self._history.find_departure(stay, self._places.last_days)
+            known = [*moves, *(row.move for row in self._done)]
+            departure = self._history.find_departure(stay, self._places.last_days, known)
             if departure is None or departure.move.on > letter.move.on:
                 return departure
         if not letter.entry.ending:

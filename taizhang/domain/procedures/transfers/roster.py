@@ -85,11 +85,15 @@ class MembershipHistory:
                 if later:
                     yield Move(stay.person_id, None, later.organization_id, later.starts_on), later
 
-    def find_departure(self, first: Stay, last_days: Mapping[UUID, date | None]) -> Departure | None:
+    def find_departure(
+        self, first: Stay, last_days: Mapping[UUID, date | None], transfers: Collection[Move] = ()
+    ) -> Departure | None:
         """Return the `Departure` that ended the member's time in the branch of the membership `first`, or None.
 
-        A merger of the branch is not a departure.
+        A merger of the branch is not a departure. The roster cannot tell it from a transfer on the day after the
+        branch's last, so such a day counts only if one of the known `transfers` explains it.
         """
+        arrivals = {(move.target_id, move.on) for move in transfers}
         for stay, later in pairwise([*self.after[self.after.index(first) :], None]):
             if stay is None or stay.ends_on is None:
                 break
@@ -97,7 +101,8 @@ class MembershipHistory:
             if stay.ending or later is None:
                 move = Move(stay.person_id, source_id, None, stay.ends_on + ONE_DAY)
                 return Departure(move, stay.ending or Ending.UNSTATED)
-            if later.organization_id != source_id and last_days.get(source_id) != stay.ends_on:
+            is_known = (later.organization_id, later.starts_on) in arrivals
+            if later.organization_id != source_id and (is_known or last_days.get(source_id) != stay.ends_on):
                 return Departure(Move(stay.person_id, source_id, later.organization_id, later.starts_on))
         return None
 
